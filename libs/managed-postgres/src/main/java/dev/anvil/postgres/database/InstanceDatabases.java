@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.database;
 
+import dev.anvil.postgres.server.StandbyHealth;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.model.CommandFailure;
@@ -77,7 +78,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
     private final DatabaseSecrets secrets;
     private final DataFolder folder;
     private final LocalCatalogue catalogue;
-    private final RecoveryData recoveryData;
+    private final RecoveryData recoveryData; private final NodeRecords nodeRecords;
     private final FailoverGrpcService service = new FailoverGrpcService();
     private final Runnable afterMove;
     private volatile State state = new Absent();
@@ -89,7 +90,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         this.folder = options.folder();
         this.catalogue = new LocalCatalogue(folder);
         this.recoveryData = new RecoveryData(options, secrets, progress, this::recordNode);
-        this.afterMove = afterMove;
+        this.nodeRecords = new NodeRecords(options, secrets, StandbyHealth.PATIENCE); this.afterMove = afterMove;
     }
 
     /**
@@ -227,7 +228,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         recoveryData.recordSecrets();
     }
 
-    private Duration recordNode() {
+    private Duration recordNode() throws InterruptedException {
         return switch (state) {
             case Shared shared -> updateNodeRecords(shared.node().isReplicated());
             // A node that has given up the role metadata may still have the only catalogue, with copies on its drives.
@@ -236,9 +237,9 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         };
     }
 
-    private Duration updateNodeRecords(boolean deleteCopies) {
+    private Duration updateNodeRecords(boolean deleteCopies) throws InterruptedException {
         try {
-            NodeRecords.update(options, secrets, deleteCopies);
+            if (deleteCopies) { nodeRecords.updateAndDeleteCopies(); } else { nodeRecords.update(); }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

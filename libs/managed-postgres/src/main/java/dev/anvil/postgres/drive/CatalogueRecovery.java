@@ -210,7 +210,7 @@ public final class CatalogueRecovery implements AutoCloseable {
             replay(drive.folder(), files.postgresPassword()).ifPresent(copies::add);
             copies.sort(WORST_FIRST.reversed());
             for (Replayed worse : copies.stream().skip(1).toList()) {
-                worse.tools().deleteData();
+                worse.tools().folder().deleteData();
             }
         }
         if (copies.isEmpty()) {

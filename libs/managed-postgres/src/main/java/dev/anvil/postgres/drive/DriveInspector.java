@@ -1,5 +1,6 @@
 package dev.anvil.postgres.drive;
 
+import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.Disk;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DriveAccess;
@@ -42,11 +43,14 @@ final class DriveInspector {
             Optional<RecoveryRecord> record,
             Optional<StandbyName> standby) {}
 
-    private record FileSystem(Object device, Disk disk, FileStore store) {}
+    /** Ends the server of a standby, if one runs. */
+ interface Stop { void stop(PostgresFolder standby) throws IOException, InterruptedException; }
+
+private record FileSystem(Object device, Disk disk, FileStore store) {}
 
     private final Path folder;
     private final DriveAccess access;
-    private final Function<Path, PostgresTools> tools;
+    private final Stop orphans;
     private final DriveAccess.IdentityReader superblocks;
     private @Nullable Thread inspection;
     private long startNanos;
@@ -57,11 +61,11 @@ final class DriveInspector {
     private boolean failureLogged;
     private volatile Optional<Findings> findings = Optional.empty();
 
-    /** @param tools returns those for the standby of a drive */
-    DriveInspector(Path folder, DriveAccess access, Function<Path, PostgresTools> tools) {
+    
+    DriveInspector(Path folder, DriveAccess access, Stop orphans) {
         this.folder = folder;
         this.access = access;
-        this.tools = tools;
+        this.orphans = orphans;
         this.superblocks = access.identityOf(folder);
     }
 
@@ -107,7 +111,7 @@ final class DriveInspector {
                             if (!failureLogged && wanted.isPresent()) {
                                 failureLogged = true;
                                 LOG.warn(
-                                        "A drive cannot hold a copy of the catalogue: {}: {}",
+                                        "A drive cannot store what a recovery needs: {}: {}",
                                         folder,
                                         FailureMessage.of(e));
                             }
@@ -131,14 +135,14 @@ final class DriveInspector {
         }
         String node = superblock.get().node().toString();
         Path realFolder = folder.toRealPath();
-        PostgresTools standby = tools.apply(realFolder);
-        requireNoLink(standby.folder());
+        PostgresFolder standby = new PostgresFolder(realFolder.resolve(PostgresProcesses.STANDBY_FOLDER));
+        requireNoLink(standby);
         Path file = realFolder.resolve(RecoveryRecord.FILE);
         Optional<RecoveryRecord> record =
                 RecoveryRecord.read(file).filter(found -> found.node().equals(node));
         if (!orphanStopped && record.isPresent()) {
             // It would connect to the primary before the two have been compared.
-            var _ = standby.stop();
+            orphans.stop(standby);
         }
         orphanStopped = true;
         if (wanted.isPresent() && wanted.get().node().equals(node)) {
@@ -148,13 +152,13 @@ final class DriveInspector {
             } else if (!record.equals(wanted)) {
                 throw new IOException("it has seen a later state of the catalogue; see docs/operations/recovery.md");
             }
-            if (deleteStandby && Files.exists(standby.folder().root())) {
-                var _ = standby.stop();
+            if (deleteStandby && Files.exists(standby.root())) {
+                orphans.stop(standby);
                 standby.deleteData();
-                FileSystemUtils.deleteRecursively(standby.folder().root());
+                FileSystemUtils.deleteRecursively(standby.root());
                 LOG.info(
                         "Deleted a copy of the catalogue that is no longer used: {}",
-                        standby.folder().root());
+                        standby.root());
             }
         }
         FileSystem mounted = fileSystem();
@@ -164,9 +168,9 @@ final class DriveInspector {
                 node,
                 mounted.disk(),
                 mounted.store().getUsableSpace(),
-                unused ? sizeOf(standby.folder().root().toFile()) : 0,
+                unused ? sizeOf(standby.root().toFile()) : 0,
                 record,
-                StandbyName.in(standby.folder().data())));
+                StandbyName.in(standby.data())));
     }
 
     /** Through a link, another server would be stopped and deleted, or a copy would count for the wrong disk. */

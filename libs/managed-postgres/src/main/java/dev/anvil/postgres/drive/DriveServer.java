@@ -148,7 +148,7 @@ final class DriveServer {
         // A damaged primary cannot be copied, and the earlier copy would be needed to recover from that.
         BaseBackup.verify(primary, OptionalInt.empty());
         LOG.warn("An outdated copy of the catalogue is deleted to make room for a new one: {}", folder.root());
-        tools.deleteData();
+        folder.deleteData();
     }
 
     private Standby start(LocalServer server, Optional<Standby.Upstream> upstream)

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.drive;
 
+import dev.anvil.postgres.server.MemberPostgres;
+import java.util.Map;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Set;
+import dev.anvil.postgres.drive.DriveInspector.Findings;
 import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.Disk;
 import dev.anvil.model.FailureMessage;
@@ -26,75 +33,62 @@ import org.springframework.util.FileSystemUtils;
 public final class NodeRecords {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeRecords.class);
+    private final DatabaseOptions options;
+ private final DatabaseSecrets secrets;
+ private final Duration timeout;
 
-    private record Place(Path folder, String node, Optional<RecoveryRecord> record) {}
+ // The following fields are guarded by this.
+ private final Map<Path, DriveInspector> inspectors = new HashMap<>();
 
-    private NodeRecords() {}
+ /** The drives that should have the record, also if they have failed since. */
+ private final Set<DriveInspector> keepers = new HashSet<>();
 
-    /** @param deleteCopies whether the members have everything that the former standbys on the drives had */
-    public static synchronized void update(DatabaseOptions options, DatabaseSecrets secrets, boolean deleteCopies)
-            throws IOException {
-        List<Place> places = places(options);
-        if (places.isEmpty()) {
-            return;
-        }
-        new PrimaryRecords(new PostgresFolder(options.folder().postgres())).forget();
-        RecoveryRecord wanted = wantedRecord(options, secrets, places);
-        List<String> failures = new ArrayList<>();
-        for (Place place : places) {
-            try {
-                if (!place.record().equals(Optional.of(wanted))) {
-                    wanted.write(place.folder().resolve(RecoveryRecord.FILE));
-                }
-                if (deleteCopies) {
-                    deleteCopy(new PostgresFolder(place.folder().resolve(PostgresProcesses.STANDBY_FOLDER)));
-                }
-            } catch (IOException e) {
-                failures.add(place.folder() + ": " + FailureMessage.of(e));
-            }
-        }
-        if (!failures.isEmpty()) {
-            LOG.warn("Drives cannot store what a recovery of this node needs: {}", failures);
-        }
-    }
+ /** @param timeout for each access to the drives */
+ public NodeRecords(DatabaseOptions options, DatabaseSecrets secrets, Duration timeout) {
+ this.options = options; this.secrets = secrets; this.timeout = timeout; }
 
-    private static void deleteCopy(PostgresFolder standby) throws IOException {
-        DriveInspector.requireNoLink(standby);
-        if (FileSystemUtils.deleteRecursively(standby.root())) {
-            LOG.info("Deleted a copy of the catalogue that is no longer used: {}", standby.root());
-        }
-    }
+ /** Gives the present files to all drives that work. Fails if there should be a record, but no drive has it. */
+ public void update() throws IOException, InterruptedException { update(false); }
 
-    /** Returns the drives of this node that have a record, or that would outlive the data folder. */
-    private static List<Place> places(DatabaseOptions options) throws IOException {
-        Disk own = options.driveAccess().diskOf(options.folder().root());
-        List<Place> places = new ArrayList<>();
-        Optional<NodeId> self = Optional.empty();
-        for (Path drive : options.currentDrives()) {
-            try {
-                Optional<NodeId> node =
-                        options.driveAccess().identityOf(drive).read().map(DriveAccess.Identity::node);
-                // Like the storage node, this node is that of its first drive.
-                self = self.or(() -> node);
-                if (node.isPresent() && node.equals(self)) {
-                    String id = node.get().toString();
-                    Optional<RecoveryRecord> record = RecoveryRecord.read(drive.resolve(RecoveryRecord.FILE))
-                            .filter(found -> found.node().equals(id));
-                    if (record.isPresent()
-                            || !options.driveAccess().diskOf(drive).overlaps(own)) {
-                        places.add(new Place(drive, id, record));
-                    }
-                }
-            } catch (IOException e) {
-                // The storage node reports broken drives.
-                LOG.debug("A drive cannot be read: {}", drive, e);
-            }
-        }
-        return places;
-    }
+ /** Also deletes the former standbys on the drives. The members must have everything that these had. */
+ public void updateAndDeleteCopies() throws IOException, InterruptedException { update(true); }
 
-    private static RecoveryRecord wantedRecord(DatabaseOptions options, DatabaseSecrets secrets, List<Place> places)
+ private synchronized void update(boolean deleteCopies) throws IOException, InterruptedException {
+ List<Path> folders = options.currentDrives();
+ inspectors.keySet().retainAll(folders);
+ List<DriveInspector> drives = folders.stream().map(folder -> inspectors.computeIfAbsent(folder, _ -> new DriveInspector(folder, options.driveAccess(), MemberPostgres::killAny))).toList();
+ keepers.retainAll(drives);
+ boolean answered = !inspect(drives, Optional.empty(), false).isEmpty();
+ List<Findings> places = findKeepers(drives);
+ if (!places.isEmpty()) {
+ new PrimaryRecords(new PostgresFolder(options.folder().postgres())).forget();
+ Optional<RecoveryRecord> wanted = Optional.of(wantedRecord(places));
+ if (inspect(keepers, wanted, deleteCopies).stream().anyMatch(drive -> drive.record().equals(wanted))) { return; }
+ }
+ if (!keepers.isEmpty() || (!answered && !drives.isEmpty())) {
+ throw new IOException("no drive of " + options.nodeName() + " has stored its secrets and settings, so a" + " recovery needs the earlier key: repair or remove the drives " + folders);
+ }
+ }
+
+ private List<Findings> inspect(Collection<DriveInspector> drives, Optional<RecoveryRecord> wanted, boolean deleteCopies) throws InterruptedException {
+ drives.forEach(drive -> drive.begin(wanted, false, deleteCopies));
+ for (DriveInspector drive : drives) { drive.await(timeout); }
+ return drives.stream().flatMap(drive -> drive.findings().stream()).toList();
+ }
+
+ /** Returns the drives of this node that have a record, or that would outlive the data folder. */
+ private List<Findings> findKeepers(List<DriveInspector> drives) throws IOException {
+ Disk own = options.driveAccess().diskOf(options.folder().root());
+ // Like the storage node, this node is that of its first drive.
+ Optional<String> self = drives.stream().flatMap(drive -> drive.findings().stream()).map(Findings::node).findFirst();
+ List<Findings> places = new ArrayList<>();
+ for (DriveInspector drive : drives) {
+ drive.findings().filter(found -> self.equals(Optional.of(found.node()))).filter(found -> found.record().isPresent() || !found.disk().overlaps(own)).ifPresent(found -> { keepers.add(drive); places.add(found); });
+ }
+ return places;
+ }
+
+ private RecoveryRecord wantedRecord(List<Findings> places)
             throws IOException {
         String key = secrets.encryptionKey();
         Optional<RecoveryRecord> last =

@@ -297,7 +297,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    /** Returns when all drives that work have the present secrets. */
+    /** Returns when all drives that work have the present secrets. Fails if none works. */
     public void awaitRecord() throws IOException, InterruptedException {
         Duration deadline = now().plus(STEP_TIMEOUT);
         while (!recordFiles()) {
@@ -313,8 +313,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         Optional<RecoveryRecord> record = records.newest();
         return record.isEmpty()
                 || (record.get().files().equals(files())
-                        && records.proposed().isEmpty()
-                        && drives.allHave(record.get()));
+                        && records.proposed().isEmpty() && (!drives.ids().isEmpty() || options.currentDrives().isEmpty()) && drives.allHave(record.get()));
     }
 
     private boolean isReady(Duration waited) {

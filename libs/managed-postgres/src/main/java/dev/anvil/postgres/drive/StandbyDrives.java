@@ -1,5 +1,6 @@
 package dev.anvil.postgres.drive;
 
+import java.util.Objects;
 import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.Disk;
 import dev.anvil.postgres.DatabaseOptions;
@@ -62,12 +63,14 @@ final class StandbyDrives {
         List<Path> folders = options.currentDrives();
         for (Path folder : folders) {
             byFolder.computeIfAbsent(
-                    folder, _ -> new StandbyDrive(new DriveInspector(folder, options.driveAccess(), this::toolsFor)));
+                    folder, _ -> new StandbyDrive(new DriveInspector(folder, options.driveAccess(), this::stopOrphan)));
         }
         byFolder.forEach((folder, drive) -> drive.inspector().setInService(folders.contains(folder)));
     }
 
-    private PostgresTools toolsFor(Path drive) {
+    private void stopOrphan(PostgresFolder standby) throws IOException, InterruptedException { var _ = toolsFor(Objects.requireNonNull(standby.root().getParent())).stop(); }
+
+private PostgresTools toolsFor(Path drive) {
         PostgresFolder folder = new PostgresFolder(
                 drive.resolve(PostgresProcesses.STANDBY_FOLDER),
                 options.folder().standbyLog());

@@ -163,7 +163,7 @@ final class MemberServer {
         }
         FileStore disk = Files.getFileStore(folder.root());
         if (mayDeleteData && disk.getUsableSpace() < needed) {
-            tools.deleteData();
+            tools.folder().deleteData();
         }
         if (disk.getUsableSpace() < needed) {
             throw new IOException("the disk of its data folder has no room for a copy of the catalogue");
@@ -270,7 +270,7 @@ final class MemberServer {
     /** The other members have everything that this one had. */
     void deleteData() throws IOException, InterruptedException {
         kill();
-        tools.deleteData();
+        tools.folder().deleteData();
     }
 
     /** Keeps data that may have commits which the present catalogue lacks. */

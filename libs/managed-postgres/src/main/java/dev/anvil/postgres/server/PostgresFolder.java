@@ -1,5 +1,7 @@
 package dev.anvil.postgres.server;
 
+import org.springframework.util.FileSystemUtils;
+import dev.anvil.model.DurableFile;
 import dev.anvil.datafolder.PostgresProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +65,13 @@ public record PostgresFolder(Path root, Path log) {
         return PostgresProcesses.in(data());
     }
 
-    /** PostgreSQL refuses data that other users can read. */
+    /** Renames the data first, so that a crash cannot leave a part that looks complete. */
+ public void deleteData() throws IOException {
+ Path deleted = root.resolve("data.deleted");
+ FileSystemUtils.deleteRecursively(deleted);
+ if (Files.exists(data())) { DurableFile.move(data(), deleted); FileSystemUtils.deleteRecursively(deleted); } }
+
+ /** PostgreSQL refuses data that other users can read. */
     public static void createPrivate(Path folder) throws IOException {
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

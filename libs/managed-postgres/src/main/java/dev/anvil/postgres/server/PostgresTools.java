@@ -140,20 +140,12 @@ public final class PostgresTools {
                     "-D",
                     folder.unfinished().toString());
         }
-        deleteData();
+        folder.deleteData();
         DurableFile.move(folder.unfinished(), folder.data());
         DurableFile.syncName(folder.root());
     }
 
-    /** Renames the data first, so that a crash cannot leave a part that looks complete. */
-    public void deleteData() throws IOException {
-        Path deleted = folder.root().resolve("data.deleted");
-        FileSystemUtils.deleteRecursively(deleted);
-        if (Files.exists(folder.data())) {
-            DurableFile.move(folder.data(), deleted);
-            FileSystemUtils.deleteRecursively(deleted);
-        }
-    }
+    
 
     /** Executes a command of {@code pg_ctl}, and waits until it has taken effect. */
     void control(Duration limit, String... command) throws IOException, InterruptedException {

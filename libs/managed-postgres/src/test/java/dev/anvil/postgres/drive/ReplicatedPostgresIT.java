@@ -438,7 +438,14 @@ class ReplicatedPostgresIT {
                 .isPresent();
     }
 
-    @Test
+    @Test void secretsDoNotCountAsRecordedWhileNoDriveWorks() throws Exception {
+ start(drives.subList(0, 1), KEY);
+ Files.delete(drives.getFirst().resolve("superblock"));
+
+ await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(started.getLast()::awaitRecord).hasMessageContaining("drives"));
+ }
+
+ @Test
     void copiesAreNotCalledCompleteAfterAMoveToAnotherServer() throws Exception {
         startWithTables();
         stop();
@@ -455,7 +462,7 @@ class ReplicatedPostgresIT {
         stop();
         Files.writeString(folder.settings(), "ANVIL_CATALOGUE_ADDRS=other:50051\n");
         // The second drive is away, and keeps its copy with a record that calls it current.
-        NodeRecords.update(options(two.subList(0, 1)), secrets(KEY), false);
+        new NodeRecords(options(two.subList(0, 1)), secrets(KEY), LIMIT).update();
         assertThat(copies()).isEqualTo(two);
         FileSystemUtils.deleteRecursively(folder.root());
 
@@ -469,7 +476,7 @@ class ReplicatedPostgresIT {
         assertThat(EnvFile.read(folder.secrets())).isEqualTo(secrets(KEY).toFile());
         assertThat(primary().data()).doesNotExist();
         RecoveryRecord record = recordOn(two.getFirst());
-        NodeRecords.update(options(two), secrets(KEY), true);
+        new NodeRecords(options(two), secrets(KEY), LIMIT).updateAndDeleteCopies();
         assertThat(copies()).isEmpty();
         assertThat(recordOn(two.getLast())).isEqualTo(record);
 
@@ -482,7 +489,7 @@ class ReplicatedPostgresIT {
     @Test
     @RunsIn(Level.CI)
     void aCatalogueFromBeforeTheMembersDoesNotStart() throws Exception {
-        NodeRecords.update(options(drives), secrets(KEY), true);
+        new NodeRecords(options(drives), secrets(KEY), LIMIT).updateAndDeleteCopies();
 
         assertThatThrownBy(() -> start(drives.subList(0, 1), KEY)).hasMessageContaining("on other nodes");
         assertThat(recordOn(drives.getFirst()).describesCopies()).isFalse();
@@ -491,7 +498,7 @@ class ReplicatedPostgresIT {
     @Test
     @RunsIn(Level.CI)
     void aCatalogueFromBeforeTheMembersIsSetAsideByARecovery() throws Exception {
-        NodeRecords.update(options(drives), secrets(KEY), true);
+        new NodeRecords(options(drives), secrets(KEY), LIMIT).updateAndDeleteCopies();
         Files.createDirectories(primary().data());
         Path member = Files.createDirectories(folder.postgres().resolve("member"));
 
