@@ -1,5 +1,7 @@
 package dev.anvil.standalone.lifecycle;
 
+import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.util.List;
@@ -13,8 +15,8 @@ import org.springframework.context.event.ContextClosedEvent;
 /**
  * A bean that starts a part of an instance in its {@link StartPhase}, and closes it when the instance stops.
  *
- * <p>A start can wait for other nodes without a limit, so a stop never waits for it. A part whose start ends after its
- * stop is closed at once.
+ * <p>A start can wait for other nodes without a limit, so a stop does not wait for it, unless it can be
+ * {@linkplain #interruptibly interrupted}. A part whose start ends after its stop is closed at once.
  *
  * @param <T> the result of the start, which is closed at the stop if it is {@link AutoCloseable}
  */
@@ -25,13 +27,15 @@ public final class InstancePart<T> implements SmartLifecycle, ApplicationListene
         void run() throws IOException, InterruptedException;
     }
 
-    private final StartPhase phase;
+    private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(30);
+
+private final StartPhase phase;
     private final String name;
     private final Callable<T> start;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private boolean concurrent;
     private List<InstancePart<?>> prerequisites = List.of();
-    private volatile boolean running;
+    private boolean interruptible; private volatile @Nullable Thread starter; private volatile boolean running;
 
     public InstancePart(StartPhase phase, String name, Callable<T> start) {
         this.phase = phase;
@@ -58,7 +62,13 @@ public final class InstancePart<T> implements SmartLifecycle, ApplicationListene
         return this;
     }
 
-    /** Returns the result when the part has started, or throws its failure in a {@link CompletionException}. */
+    /**
+     * Makes a stop interrupt the concurrent start, and wait until it has cleaned up. This is for a part that starts
+     * other processes, which would outlive this one.
+     */
+ public InstancePart<T> interruptibly() { interruptible = true; return this; }
+
+ /** Returns the result when the part has started, or throws its failure in a {@link CompletionException}. */
     public T await() {
         return result.join();
     }
@@ -86,11 +96,11 @@ public final class InstancePart<T> implements SmartLifecycle, ApplicationListene
     }
 
     private void run() {
-        try {
+        starter = Thread.currentThread(); try {
             awaitAll(prerequisites);
             if (running) {
                 T started = start.call();
-                if (!result.complete(started)) {
+                if (!complete(started)) {
                     close(started);
                 }
             }
@@ -100,7 +110,13 @@ public final class InstancePart<T> implements SmartLifecycle, ApplicationListene
         }
     }
 
-    /** Spring stops only the parts that have begun, and would go on to start the others. */
+    /** An interrupt that came too late for the start must not end the closing. */
+ private synchronized boolean complete(T started) {
+ if (result.complete(started)) { return true; }
+ boolean _ = Thread.interrupted();
+ return false; }
+
+ /** Spring stops only the parts that have begun, and would go on to start the others. */
     @Override
     public synchronized void onApplicationEvent(ContextClosedEvent event) {
         if (!running) {
@@ -111,13 +127,19 @@ public final class InstancePart<T> implements SmartLifecycle, ApplicationListene
     @Override
     public void stop() {
         running = false;
-        result.completeExceptionally(InstanceContext.stoppedEarly());
-        if (!result.isCompletedExceptionally()) {
+ if (cancel() instanceof Thread interrupted) {
+ closeOrReport(name, () -> { if (!interrupted.join(INTERRUPT_TIMEOUT)) { throw new IOException("its start does not end: run `anvil down`"); } });
+ } else if (!result.isCompletedExceptionally()) {
             close(result.resultNow());
         }
     }
 
-    private void close(T started) {
+    /** Returns the thread of the start, if it was interrupted. */
+ private synchronized @Nullable Thread cancel() {
+ if (result.completeExceptionally(InstanceContext.stoppedEarly()) && interruptible && starter instanceof Thread thread) { thread.interrupt(); return thread; }
+ return null; }
+
+ private void close(T started) {
         if (started instanceof AutoCloseable closeable) {
             closeOrReport(name, closeable);
         }

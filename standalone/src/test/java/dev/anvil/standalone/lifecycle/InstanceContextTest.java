@@ -1,5 +1,6 @@
 package dev.anvil.standalone.lifecycle;
 
+import java.util.concurrent.locks.LockSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -106,7 +107,18 @@ final class InstanceContextTest {
                 .containsExactly("start DATABASES", "start STORE_SETUP", "stop DATABASES", "stop STORE_SETUP");
     }
 
-    @Test
+    @Test void stopInterruptsTheStartOfProcessesAndWaitsUntilTheyAreClosed() throws Exception {
+ add(StartPhase.DATABASES, () -> { while (!Thread.currentThread().isInterrupted()) { LockSupport.park(); } }).concurrently().interruptibly();
+ context.refresh();
+ context.startParts();
+ await().until(() -> events.contains("start DATABASES"));
+
+ context.close();
+
+ assertThat(events).containsExactly("start DATABASES", "stop DATABASES");
+ }
+
+ @Test
     void partThatStartedBeforeTheContextIsStoppedWithIt() {
         InstancePart<AutoCloseable> early =
                 new InstancePart<AutoCloseable>(StartPhase.DATABASES, "early", () -> () -> events.add("stop"));

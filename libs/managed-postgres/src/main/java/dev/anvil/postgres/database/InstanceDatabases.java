@@ -111,7 +111,10 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
             databases.included().ifPresent(included -> included.watcher().start());
         } catch (CatalogueMovedException e) {
             databases.switchTo(e.urls());
-        }
+        } catch (IOException | InterruptedException | RuntimeException e) {
+ // Interrupted I/O leaves the flag set, which would end the wait for the servers.
+ boolean _ = Thread.interrupted();
+ try (databases) { throw e; } }
         return databases;
     }
 

@@ -135,7 +135,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
         try {
             postgres.awaitStandbys(progress);
         } catch (IOException | InterruptedException | RuntimeException e) {
-            postgres.close();
+            // Interrupted I/O leaves the flag set, which would end the wait for the servers.
+ boolean _ = Thread.interrupted(); postgres.close();
             throw e;
         }
         postgres.task.start();

@@ -77,7 +77,9 @@ public final class PostgresTools {
         List<String> command =
                 new ArrayList<>(List.of("start", "-l", folder.log().toString()));
         Stream.of(settings).forEach(setting -> command.addAll(List.of("-o", "-c " + setting)));
-        control(limit, command.toArray(String[]::new));
+        try { control(limit, command.toArray(String[]::new)); } catch (IOException | InterruptedException e) {
+ // Ctrl-C ends pg_ctl, but not the server that it has started.
+ folder.process().ifPresent(PostgresTools::kill); throw e; }
     }
 
     void reload() throws IOException, InterruptedException {

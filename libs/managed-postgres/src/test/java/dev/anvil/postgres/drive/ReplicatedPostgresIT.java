@@ -237,7 +237,15 @@ class ReplicatedPostgresIT {
         assertThatThrownBy(() -> recover(one, KEY, true)).hasMessageContaining("has a usable copy");
     }
 
-    @Test
+    @Test void anInterruptedStartLeavesNoServer() throws Exception {
+ start(drives.subList(0, 1), KEY); stop(); Consumer<String> interrupt = step -> { if (step.startsWith("PostgreSQL on")) { Thread.currentThread().interrupt(); } };
+
+ assertThatThrownBy(() -> ReplicatedPostgres.start(options(drives), secrets(KEY), interrupt)).isInstanceOf(InterruptedException.class);
+
+ assertThat(primary().process()).isEmpty();
+ }
+
+ @Test
     void foldersOnTheDiskOfThePrimaryGetNothing() throws Exception {
         ReplicatedPostgres postgres = ReplicatedPostgres.start(options(drives, Disk::of), secrets(KEY), progress);
         started.add(postgres);
