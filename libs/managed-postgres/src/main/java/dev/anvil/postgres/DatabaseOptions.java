@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param runsMetadata whether the node has the role metadata, without which it runs no PostgreSQL
  * @param configured the URLs in the variables
  * @param seeds nodes that know the catalogue, for the first start; the first of them may create it
- * @param drives the folders of this node's drives at the start
+ * @param drives the folders of this node's drives at the start; empty without the role storage
  * @param inNetwork whether other nodes may have drives
  * @param environment defines the cache folder for the programs of PostgreSQL
  */
@@ -35,7 +35,10 @@ public record DatabaseOptions(
         return DriveList.read(folder.driveList()).map(DriveList::inService).orElse(drives);
     }
 
-    /** Does not contain the environment, which has secrets. */
+    /** Returns whether it is a failure if no drive can be read. */
+ public boolean expectsDrives() { return !drives.isEmpty() && !currentDrives().isEmpty(); }
+
+/** Does not contain the environment, which has secrets. */
     @Override
     public String toString() {
         return "DatabaseOptions[" + folder + "]";

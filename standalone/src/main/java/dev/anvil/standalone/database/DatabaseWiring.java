@@ -47,7 +47,7 @@ public final class DatabaseWiring {
                 settings.roles().runs(ServiceRole.METADATA),
                 settings.databases(),
                 settings.roles().catalogue().stream().map(HostPort::toString).toList(),
-                settings.drives().folders(),
+                settings.roles().runs(ServiceRole.STORAGE) ? settings.drives().folders() : List.of(),
                 settings.network().isPresent() || !settings.cluster().listen().isLoopback(),
                 settings.environment(),
                 DRIVES,

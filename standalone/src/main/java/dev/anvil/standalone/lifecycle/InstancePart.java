@@ -1,13 +1,13 @@
 package dev.anvil.standalone.lifecycle;
 
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
@@ -29,13 +29,15 @@ public final class InstancePart<T> implements SmartLifecycle, ApplicationListene
 
     private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(30);
 
-private final StartPhase phase;
+    private final StartPhase phase;
     private final String name;
     private final Callable<T> start;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private boolean concurrent;
     private List<InstancePart<?>> prerequisites = List.of();
-    private boolean interruptible; private volatile @Nullable Thread starter; private volatile boolean running;
+    private boolean interruptible;
+    private volatile @Nullable Thread starter;
+    private volatile boolean running;
 
     public InstancePart(StartPhase phase, String name, Callable<T> start) {
         this.phase = phase;
@@ -66,9 +68,12 @@ private final StartPhase phase;
      * Makes a stop interrupt the concurrent start, and wait until it has cleaned up. This is for a part that starts
      * other processes, which would outlive this one.
      */
- public InstancePart<T> interruptibly() { interruptible = true; return this; }
+    public InstancePart<T> interruptibly() {
+        interruptible = true;
+        return this;
+    }
 
- /** Returns the result when the part has started, or throws its failure in a {@link CompletionException}. */
+    /** Returns the result when the part has started, or throws its failure in a {@link CompletionException}. */
     public T await() {
         return result.join();
     }
@@ -96,7 +101,8 @@ private final StartPhase phase;
     }
 
     private void run() {
-        starter = Thread.currentThread(); try {
+        starter = Thread.currentThread();
+        try {
             awaitAll(prerequisites);
             if (running) {
                 T started = start.call();
@@ -111,12 +117,15 @@ private final StartPhase phase;
     }
 
     /** An interrupt that came too late for the start must not end the closing. */
- private synchronized boolean complete(T started) {
- if (result.complete(started)) { return true; }
- boolean _ = Thread.interrupted();
- return false; }
+    private synchronized boolean complete(T started) {
+        if (result.complete(started)) {
+            return true;
+        }
+        boolean _ = Thread.interrupted();
+        return false;
+    }
 
- /** Spring stops only the parts that have begun, and would go on to start the others. */
+    /** Spring stops only the parts that have begun, and would go on to start the others. */
     @Override
     public synchronized void onApplicationEvent(ContextClosedEvent event) {
         if (!running) {
@@ -127,19 +136,29 @@ private final StartPhase phase;
     @Override
     public void stop() {
         running = false;
- if (cancel() instanceof Thread interrupted) {
- closeOrReport(name, () -> { if (!interrupted.join(INTERRUPT_TIMEOUT)) { throw new IOException("its start does not end: run `anvil down`"); } });
- } else if (!result.isCompletedExceptionally()) {
+        if (cancel() instanceof Thread interrupted) {
+            closeOrReport(name, () -> {
+                if (!interrupted.join(INTERRUPT_TIMEOUT)) {
+                    throw new IOException("its start does not end: run `anvil down`");
+                }
+            });
+        } else if (!result.isCompletedExceptionally()) {
             close(result.resultNow());
         }
     }
 
     /** Returns the thread of the start, if it was interrupted. */
- private synchronized @Nullable Thread cancel() {
- if (result.completeExceptionally(InstanceContext.stoppedEarly()) && interruptible && starter instanceof Thread thread) { thread.interrupt(); return thread; }
- return null; }
+    private synchronized @Nullable Thread cancel() {
+        if (result.completeExceptionally(InstanceContext.stoppedEarly())
+                && interruptible
+                && starter instanceof Thread thread) {
+            thread.interrupt();
+            return thread;
+        }
+        return null;
+    }
 
- private void close(T started) {
+    private void close(T started) {
         if (started instanceof AutoCloseable closeable) {
             closeOrReport(name, closeable);
         }

@@ -182,7 +182,9 @@ public final class InstanceLifecycle {
         DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
         Callable<InstanceDatabases> start = () ->
                 DatabaseWiring.start(settings, secrets, network, progress, drives::requireUnused, readyFiles::update);
-        return new InstancePart<>(StartPhase.DATABASES, "PostgreSQL", start).concurrently().interruptibly();
+        return new InstancePart<>(StartPhase.DATABASES, "PostgreSQL", start)
+                .concurrently()
+                .interruptibly();
     }
 
     private synchronized void stop() {

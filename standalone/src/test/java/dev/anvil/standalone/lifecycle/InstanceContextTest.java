@@ -1,6 +1,5 @@
 package dev.anvil.standalone.lifecycle;
 
-import java.util.concurrent.locks.LockSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,18 +107,25 @@ final class InstanceContextTest {
                 .containsExactly("start DATABASES", "start STORE_SETUP", "stop DATABASES", "stop STORE_SETUP");
     }
 
-    @Test void stopInterruptsTheStartOfProcessesAndWaitsUntilTheyAreClosed() throws Exception {
- add(StartPhase.DATABASES, () -> { while (!Thread.currentThread().isInterrupted()) { LockSupport.park(); } }).concurrently().interruptibly();
- context.refresh();
- context.startParts();
- await().until(() -> events.contains("start DATABASES"));
+    @Test
+    void stopInterruptsTheStartOfProcessesAndWaitsUntilTheyAreClosed() throws Exception {
+        add(StartPhase.DATABASES, () -> {
+                    while (!Thread.currentThread().isInterrupted()) {
+                        LockSupport.park();
+                    }
+                })
+                .concurrently()
+                .interruptibly();
+        context.refresh();
+        context.startParts();
+        await().until(() -> events.contains("start DATABASES"));
 
- context.close();
+        context.close();
 
- assertThat(events).containsExactly("start DATABASES", "stop DATABASES");
- }
+        assertThat(events).containsExactly("start DATABASES", "stop DATABASES");
+    }
 
- @Test
+    @Test
     void partThatStartedBeforeTheContextIsStoppedWithIt() {
         InstancePart<AutoCloseable> early =
                 new InstancePart<AutoCloseable>(StartPhase.DATABASES, "early", () -> () -> events.add("stop"));

@@ -1,6 +1,5 @@
 package dev.anvil.postgres.backup;
 
-import java.util.function.Supplier;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Creates backups while clients are served, and deletes old ones. The caller holds the lock of the rows.
@@ -39,7 +39,8 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             BackupEnvironment environment,
             DatabaseUrls databases,
             BackupRows rows,
-            Supplier<BackupPlace> opener, int keep,
+            Supplier<BackupPlace> opener,
+            int keep,
             Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         try (BackupPlace place = opener.get()) {
@@ -52,10 +53,10 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             return rows.newestFirst().getFirst();
         } catch (IOException | SQLException | RuntimeException e) {
             if (Thread.interrupted()) {
- // The instance is stopping, and its next start repeats the backup.
- throw new InterruptedException(FailureMessage.of(e));
- }
- try (Cleanup _ = () -> rows.noteFailure(FailureMessage.of(e))) {
+                // The instance is stopping, and its next start repeats the backup.
+                throw new InterruptedException(FailureMessage.of(e));
+            }
+            try (Cleanup _ = () -> rows.noteFailure(FailureMessage.of(e))) {
                 throw e;
             }
         }

@@ -1,16 +1,15 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.runtime.setting.InvalidSettingException;
-import dev.anvil.model.FailureMessage;
-import dev.anvil.model.HumanReadableBytes;
-import java.util.function.Consumer;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -21,6 +20,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -99,13 +99,19 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
             TemporaryPostgres.delete(test.postgres());
             long needed =
                     TemporaryPostgres.neededBytes(test.root(), manifest().databaseBytes(), folder.existingDrives());
-            if (Files.getFileStore(test.root()).getUsableSpace() < needed) { requireIntact("the data folder needs " + new HumanReadableBytes(needed) + " of free space", progress); return false;
+            if (Files.getFileStore(test.root()).getUsableSpace() < needed) {
+                requireIntact("the data folder needs " + new HumanReadableBytes(needed) + " of free space", progress);
+                return false;
             }
             try (TemporaryPostgres server = new TemporaryPostgres(test.postgres())) {
                 DatabaseUrls empty;
- try { empty = server.start(UUID.randomUUID().toString()); } catch (IOException | InvalidSettingException e) {
- requireIntact(FailureMessage.of(e), progress); return false; }
- restoreInto(empty);
+                try {
+                    empty = server.start(UUID.randomUUID().toString());
+                } catch (IOException | InvalidSettingException e) {
+                    requireIntact(FailureMessage.of(e), progress);
+                    return false;
+                }
+                restoreInto(empty);
             } finally {
                 TemporaryPostgres.delete(test.postgres());
             }
@@ -113,7 +119,10 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
         }
     }
 
-private void requireIntact(String whyUntested, Consumer<String> progress) throws IOException {
- progress.accept("it cannot be tested by a restore: " + whyUntested);
- try (InputStream file = place.read(name)) { encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream()); } }
+    private void requireIntact(String whyUntested, Consumer<String> progress) throws IOException {
+        progress.accept("it cannot be tested by a restore: " + whyUntested);
+        try (InputStream file = place.read(name)) {
+            encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream());
+        }
+    }
 }

@@ -60,7 +60,8 @@ public final class Backups {
         BackupRows.Row row = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
                 rows.lock(environment.schemas().regional());
-                return BackupCreator.create(environment, databases, rows, () -> BackupPlace.of(address, variables), keep, progress);
+                return BackupCreator.create(
+                        environment, databases, rows, () -> BackupPlace.of(address, variables), keep, progress);
             }
         });
         return new Created(row.name().value(), row.tested(), BackupInfo.warning(row));
@@ -80,7 +81,12 @@ public final class Backups {
                 return untilDue;
             }
             BackupRows.Row created = BackupCreator.create(
-                    environment, databases, rows, () -> BackupPlace.of(address, variables), keep, step -> LOG.info("Backup: {}", step));
+                    environment,
+                    databases,
+                    rows,
+                    () -> BackupPlace.of(address, variables),
+                    keep,
+                    step -> LOG.info("Backup: {}", step));
             LOG.info("A backup was created: {} {}", created.name(), String.join("; ", created.remarks()));
             return every;
         }
@@ -120,7 +126,8 @@ public final class Backups {
     }
 
     /** Restores a backup into a temporary server. If there can be none, it only reads the file and returns false. */
-    public boolean test(String address, String name, Consumer<String> progress) throws IOException, SQLException, InterruptedException {
+    public boolean test(String address, String name, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
             return file(place, name).test(folder, progress);
         }

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.backup;
 
-import java.util.concurrent.atomic.AtomicLong;
+import dev.anvil.model.FailureMessage;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Callable;
-import java.io.FilterInputStream;
-import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
-import dev.anvil.model.FailureMessage;
-import java.util.Objects;
-import java.util.Map;
-import java.io.InputStream;
-import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
-import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * Gives up the calls of a place that make no progress, so that the caller can end its snapshots and record the failure.
  * The calls run on threads of their own, because I/O on a mount that hangs cannot be interrupted.
@@ -80,7 +81,9 @@ record WatchedPlace(BackupPlace place, Duration maxStall) implements BackupPlace
     }
 
     private <T> T call(Callable<T> work) throws IOException {
-        try { return call(new AtomicLong(System.nanoTime()), work); } catch (InterruptedException _) {
+        try {
+            return call(new AtomicLong(System.nanoTime()), work);
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the access to " + address() + " was interrupted");
         }
@@ -105,7 +108,9 @@ record WatchedPlace(BackupPlace place, Duration maxStall) implements BackupPlace
             switch (Objects.requireNonNull(e.getCause())) {
                 case IOException failure -> throw failure;
                 case RuntimeException failure -> throw failure;
-                case Throwable failure -> throw new IOException(FailureMessage.of(failure), failure); } } finally {
+                case Throwable failure -> throw new IOException(FailureMessage.of(failure), failure);
+            }
+        } finally {
             thread.interrupt();
         }
     }

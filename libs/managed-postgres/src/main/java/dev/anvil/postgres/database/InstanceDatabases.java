@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.database;
 
-import dev.anvil.postgres.server.StandbyHealth;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.model.CommandFailure;
@@ -21,6 +20,7 @@ import dev.anvil.postgres.member.rpc.FailoverGrpcService;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.MemberPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
+import dev.anvil.postgres.server.StandbyHealth;
 import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.setting.PostgresUrl;
@@ -78,7 +78,8 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
     private final DatabaseSecrets secrets;
     private final DataFolder folder;
     private final LocalCatalogue catalogue;
-    private final RecoveryData recoveryData; private final NodeRecords nodeRecords;
+    private final RecoveryData recoveryData;
+    private final NodeRecords nodeRecords;
     private final FailoverGrpcService service = new FailoverGrpcService();
     private final Runnable afterMove;
     private volatile State state = new Absent();
@@ -90,7 +91,8 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         this.folder = options.folder();
         this.catalogue = new LocalCatalogue(folder);
         this.recoveryData = new RecoveryData(options, secrets, progress, this::recordNode);
-        this.nodeRecords = new NodeRecords(options, secrets, StandbyHealth.PATIENCE); this.afterMove = afterMove;
+        this.nodeRecords = new NodeRecords(options, secrets, StandbyHealth.PATIENCE);
+        this.afterMove = afterMove;
     }
 
     /**
@@ -112,9 +114,12 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         } catch (CatalogueMovedException e) {
             databases.switchTo(e.urls());
         } catch (IOException | InterruptedException | RuntimeException e) {
- // Interrupted I/O leaves the flag set, which would end the wait for the servers.
- boolean _ = Thread.interrupted();
- try (databases) { throw e; } }
+            // Interrupted I/O leaves the flag set, which would end the wait for the servers.
+            boolean _ = Thread.interrupted();
+            try (databases) {
+                throw e;
+            }
+        }
         return databases;
     }
 
@@ -242,7 +247,11 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
 
     private Duration updateNodeRecords(boolean deleteCopies) throws InterruptedException {
         try {
-            if (deleteCopies) { nodeRecords.updateAndDeleteCopies(); } else { nodeRecords.update(); }
+            if (deleteCopies) {
+                nodeRecords.updateAndDeleteCopies();
+            } else {
+                nodeRecords.update();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

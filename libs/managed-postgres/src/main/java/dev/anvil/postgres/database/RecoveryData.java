@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.database;
 
-import java.io.UncheckedIOException;
-import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.drive.ReplicatedPostgres;
@@ -121,7 +119,7 @@ final class RecoveryData implements AutoCloseable {
         switch (writer) {
             case Writer.Standbys(ReplicatedPostgres server) -> server.awaitRecord();
             case Writer.Records _ -> {
-                try { Duration _ = recordNode.run(); } catch (UncheckedIOException e) { throw new IOException(FailureMessage.of(e), e); }
+                Duration _ = recordNode.run();
             }
             case Writer.Changing(String activity) ->
                 throw new IOException("this node is " + activity + ", and cannot write its recovery data yet");

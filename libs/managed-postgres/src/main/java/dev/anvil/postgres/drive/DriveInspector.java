@@ -5,7 +5,6 @@ import dev.anvil.model.Disk;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DriveAccess;
 import dev.anvil.postgres.server.PostgresFolder;
-import dev.anvil.postgres.server.PostgresTools;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,9 +42,11 @@ final class DriveInspector {
             Optional<StandbyName> standby) {}
 
     /** Ends the server of a standby, if one runs. */
- interface Stop { void stop(PostgresFolder standby) throws IOException, InterruptedException; }
+    interface Stop {
+        void stop(PostgresFolder standby) throws IOException, InterruptedException;
+    }
 
-private record FileSystem(Object device, Disk disk, FileStore store) {}
+    private record FileSystem(Object device, Disk disk, FileStore store) {}
 
     private final Path folder;
     private final DriveAccess access;
@@ -61,7 +61,6 @@ private record FileSystem(Object device, Disk disk, FileStore store) {}
     private boolean failureLogged;
     private volatile Optional<Findings> findings = Optional.empty();
 
-    
     DriveInspector(Path folder, DriveAccess access, Stop orphans) {
         this.folder = folder;
         this.access = access;
@@ -156,9 +155,7 @@ private record FileSystem(Object device, Disk disk, FileStore store) {}
                 orphans.stop(standby);
                 standby.deleteData();
                 FileSystemUtils.deleteRecursively(standby.root());
-                LOG.info(
-                        "Deleted a copy of the catalogue that is no longer used: {}",
-                        standby.root());
+                LOG.info("Deleted a copy of the catalogue that is no longer used: {}", standby.root());
             }
         }
         FileSystem mounted = fileSystem();

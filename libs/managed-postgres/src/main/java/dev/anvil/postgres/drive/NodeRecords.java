@@ -1,30 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.drive;
 
-import dev.anvil.postgres.server.MemberPostgres;
-import java.util.Map;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Set;
-import dev.anvil.postgres.drive.DriveInspector.Findings;
-import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.Disk;
-import dev.anvil.model.FailureMessage;
-import dev.anvil.model.NodeId;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
-import dev.anvil.postgres.DriveAccess;
+import dev.anvil.postgres.drive.DriveInspector.Findings;
+import dev.anvil.postgres.server.MemberPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.util.FileSystemUtils;
+import java.util.Set;
 
 /**
  * Keeps the {@link RecoveryRecord} on the drives of a node whose catalogue is on other nodes too. It brings back the
@@ -34,62 +27,88 @@ public final class NodeRecords {
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
     private final DatabaseOptions options;
- private final DatabaseSecrets secrets;
- private final Duration timeout;
+    private final DatabaseSecrets secrets;
+    private final Duration timeout;
 
- // The following fields are guarded by this.
- private final Map<Path, DriveInspector> inspectors = new HashMap<>();
+    // The following fields are guarded by this.
+    private final Map<Path, DriveInspector> inspectors = new HashMap<>();
 
- /** The drives that should have the record, also if they have failed since. */
- private final Set<DriveInspector> keepers = new HashSet<>();
+    /** The drives that should have the record, also if they have failed since. */
+    private final Set<DriveInspector> keepers = new HashSet<>();
 
- /** @param timeout for each access to the drives */
- public NodeRecords(DatabaseOptions options, DatabaseSecrets secrets, Duration timeout) {
- this.options = options; this.secrets = secrets; this.timeout = timeout; }
+    /** @param timeout for each access to the drives */
+    public NodeRecords(DatabaseOptions options, DatabaseSecrets secrets, Duration timeout) {
+        this.options = options;
+        this.secrets = secrets;
+        this.timeout = timeout;
+    }
 
- /** Gives the present files to all drives that work. Fails if there should be a record, but no drive has it. */
- public void update() throws IOException, InterruptedException { update(false); }
+    /** Gives the present files to all drives that work. Fails if there should be a record, but no drive has it. */
+    public void update() throws IOException, InterruptedException {
+        update(false);
+    }
 
- /** Also deletes the former standbys on the drives. The members must have everything that these had. */
- public void updateAndDeleteCopies() throws IOException, InterruptedException { update(true); }
+    /** Also deletes the former standbys on the drives. The members must have everything that these had. */
+    public void updateAndDeleteCopies() throws IOException, InterruptedException {
+        update(true);
+    }
 
- private synchronized void update(boolean deleteCopies) throws IOException, InterruptedException {
- List<Path> folders = options.currentDrives();
- inspectors.keySet().retainAll(folders);
- List<DriveInspector> drives = folders.stream().map(folder -> inspectors.computeIfAbsent(folder, _ -> new DriveInspector(folder, options.driveAccess(), MemberPostgres::killAny))).toList();
- keepers.retainAll(drives);
- boolean answered = !inspect(drives, Optional.empty(), false).isEmpty();
- List<Findings> places = findKeepers(drives);
- if (!places.isEmpty()) {
- new PrimaryRecords(new PostgresFolder(options.folder().postgres())).forget();
- Optional<RecoveryRecord> wanted = Optional.of(wantedRecord(places));
- if (inspect(keepers, wanted, deleteCopies).stream().anyMatch(drive -> drive.record().equals(wanted))) { return; }
- }
- if (!keepers.isEmpty() || (!answered && !drives.isEmpty())) {
- throw new IOException("no drive of " + options.nodeName() + " has stored its secrets and settings, so a" + " recovery needs the earlier key: repair or remove the drives " + folders);
- }
- }
+    private synchronized void update(boolean deleteCopies) throws IOException, InterruptedException {
+        List<Path> folders = options.currentDrives();
+        inspectors.keySet().retainAll(folders);
+        List<DriveInspector> drives = folders.stream()
+                .map(folder -> inspectors.computeIfAbsent(
+                        folder, _ -> new DriveInspector(folder, options.driveAccess(), MemberPostgres::killAny)))
+                .toList();
+        keepers.retainAll(drives);
+        boolean answered = !inspect(drives, Optional.empty(), false).isEmpty();
+        List<Findings> places = findKeepers(drives);
+        if (!places.isEmpty()) {
+            new PrimaryRecords(new PostgresFolder(options.folder().postgres())).forget();
+            Optional<RecoveryRecord> wanted = Optional.of(wantedRecord(places));
+            if (inspect(keepers, wanted, deleteCopies).stream()
+                    .anyMatch(drive -> drive.record().equals(wanted))) {
+                return;
+            }
+        }
+        if (!keepers.isEmpty() || (!answered && options.expectsDrives())) {
+            throw new IOException("no drive of " + options.nodeName() + " has stored its secrets and settings, so a"
+                    + " recovery needs the earlier key: repair or remove the drives " + folders);
+        }
+    }
 
- private List<Findings> inspect(Collection<DriveInspector> drives, Optional<RecoveryRecord> wanted, boolean deleteCopies) throws InterruptedException {
- drives.forEach(drive -> drive.begin(wanted, false, deleteCopies));
- for (DriveInspector drive : drives) { drive.await(timeout); }
- return drives.stream().flatMap(drive -> drive.findings().stream()).toList();
- }
+    private List<Findings> inspect(
+            Collection<DriveInspector> drives, Optional<RecoveryRecord> wanted, boolean deleteCopies)
+            throws InterruptedException {
+        drives.forEach(drive -> drive.begin(wanted, false, deleteCopies));
+        for (DriveInspector drive : drives) {
+            drive.await(timeout);
+        }
+        return drives.stream().flatMap(drive -> drive.findings().stream()).toList();
+    }
 
- /** Returns the drives of this node that have a record, or that would outlive the data folder. */
- private List<Findings> findKeepers(List<DriveInspector> drives) throws IOException {
- Disk own = options.driveAccess().diskOf(options.folder().root());
- // Like the storage node, this node is that of its first drive.
- Optional<String> self = drives.stream().flatMap(drive -> drive.findings().stream()).map(Findings::node).findFirst();
- List<Findings> places = new ArrayList<>();
- for (DriveInspector drive : drives) {
- drive.findings().filter(found -> self.equals(Optional.of(found.node()))).filter(found -> found.record().isPresent() || !found.disk().overlaps(own)).ifPresent(found -> { keepers.add(drive); places.add(found); });
- }
- return places;
- }
+    /** Returns the drives of this node that have a record, or that would outlive the data folder. */
+    private List<Findings> findKeepers(List<DriveInspector> drives) throws IOException {
+        Disk own = options.driveAccess().diskOf(options.folder().root());
+        // Like the storage node, this node is that of its first drive.
+        Optional<String> self = drives.stream()
+                .flatMap(drive -> drive.findings().stream())
+                .map(Findings::node)
+                .findFirst();
+        List<Findings> places = new ArrayList<>();
+        for (DriveInspector drive : drives) {
+            drive.findings()
+                    .filter(found -> self.equals(Optional.of(found.node())))
+                    .filter(found -> found.record().isPresent() || !found.disk().overlaps(own))
+                    .ifPresent(found -> {
+                        keepers.add(drive);
+                        places.add(found);
+                    });
+        }
+        return places;
+    }
 
- private RecoveryRecord wantedRecord(List<Findings> places)
-            throws IOException {
+    private RecoveryRecord wantedRecord(List<Findings> places) throws IOException {
         String key = secrets.encryptionKey();
         Optional<RecoveryRecord> last =
                 places.stream().flatMap(place -> place.record().stream()).max(RecoveryRecord.OLDEST_FIRST);

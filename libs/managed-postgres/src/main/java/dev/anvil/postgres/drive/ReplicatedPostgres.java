@@ -136,7 +136,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
             postgres.awaitStandbys(progress);
         } catch (IOException | InterruptedException | RuntimeException e) {
             // Interrupted I/O leaves the flag set, which would end the wait for the servers.
- boolean _ = Thread.interrupted(); postgres.close();
+            boolean _ = Thread.interrupted();
+            postgres.close();
             throw e;
         }
         postgres.task.start();
@@ -314,7 +315,9 @@ public final class ReplicatedPostgres implements AutoCloseable {
         Optional<RecoveryRecord> record = records.newest();
         return record.isEmpty()
                 || (record.get().files().equals(files())
-                        && records.proposed().isEmpty() && (!drives.ids().isEmpty() || options.currentDrives().isEmpty()) && drives.allHave(record.get()));
+                        && records.proposed().isEmpty()
+                        && (!drives.ids().isEmpty() || !options.expectsDrives())
+                        && drives.allHave(record.get()));
     }
 
     private boolean isReady(Duration waited) {

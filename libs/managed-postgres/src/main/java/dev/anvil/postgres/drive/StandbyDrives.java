@@ -1,6 +1,5 @@
 package dev.anvil.postgres.drive;
 
-import java.util.Objects;
 import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.Disk;
 import dev.anvil.postgres.DatabaseOptions;
@@ -20,6 +19,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -68,9 +68,11 @@ final class StandbyDrives {
         byFolder.forEach((folder, drive) -> drive.inspector().setInService(folders.contains(folder)));
     }
 
-    private void stopOrphan(PostgresFolder standby) throws IOException, InterruptedException { var _ = toolsFor(Objects.requireNonNull(standby.root().getParent())).stop(); }
+    private void stopOrphan(PostgresFolder standby) throws IOException, InterruptedException {
+        var _ = toolsFor(Objects.requireNonNull(standby.root().getParent())).stop();
+    }
 
-private PostgresTools toolsFor(Path drive) {
+    private PostgresTools toolsFor(Path drive) {
         PostgresFolder folder = new PostgresFolder(
                 drive.resolve(PostgresProcesses.STANDBY_FOLDER),
                 options.folder().standbyLog());

@@ -119,7 +119,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /** Stops the server if an instance that was killed has left it running. */
     public static void stopIfOrphaned(Path root, Map<String, String> environment)
             throws IOException, InterruptedException {
-        if (hasDatabases(root)) { var _ = PostgresTools.of(new PostgresFolder(root), environment).stop(); }
+        if (hasDatabases(root)) {
+            var _ = PostgresTools.of(new PostgresFolder(root), environment).stop();
+        }
     }
 
     /** The processes of the server apply the settings shortly afterwards. */

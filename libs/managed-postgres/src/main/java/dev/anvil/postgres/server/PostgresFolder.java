@@ -1,13 +1,13 @@
 package dev.anvil.postgres.server;
 
-import org.springframework.util.FileSystemUtils;
-import dev.anvil.model.DurableFile;
 import dev.anvil.datafolder.PostgresProcesses;
+import dev.anvil.model.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import org.springframework.util.FileSystemUtils;
 
 /** The folder of a PostgreSQL server: of the primary in the data folder, or of a standby on a drive. */
 public record PostgresFolder(Path root, Path log) {
@@ -66,12 +66,16 @@ public record PostgresFolder(Path root, Path log) {
     }
 
     /** Renames the data first, so that a crash cannot leave a part that looks complete. */
- public void deleteData() throws IOException {
- Path deleted = root.resolve("data.deleted");
- FileSystemUtils.deleteRecursively(deleted);
- if (Files.exists(data())) { DurableFile.move(data(), deleted); FileSystemUtils.deleteRecursively(deleted); } }
+    public void deleteData() throws IOException {
+        Path deleted = root.resolve("data.deleted");
+        FileSystemUtils.deleteRecursively(deleted);
+        if (Files.exists(data())) {
+            DurableFile.move(data(), deleted);
+            FileSystemUtils.deleteRecursively(deleted);
+        }
+    }
 
- /** PostgreSQL refuses data that other users can read. */
+    /** PostgreSQL refuses data that other users can read. */
     public static void createPrivate(Path folder) throws IOException {
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs the programs of PostgreSQL. They refuse to run as root, so root runs them in a user namespace with an
@@ -77,9 +76,13 @@ public final class PostgresTools {
         List<String> command =
                 new ArrayList<>(List.of("start", "-l", folder.log().toString()));
         Stream.of(settings).forEach(setting -> command.addAll(List.of("-o", "-c " + setting)));
-        try { control(limit, command.toArray(String[]::new)); } catch (IOException | InterruptedException e) {
- // Ctrl-C ends pg_ctl, but not the server that it has started.
- folder.process().ifPresent(PostgresTools::kill); throw e; }
+        try {
+            control(limit, command.toArray(String[]::new));
+        } catch (IOException | InterruptedException e) {
+            // Ctrl-C ends pg_ctl, but not the server that it has started.
+            folder.process().ifPresent(PostgresTools::kill);
+            throw e;
+        }
     }
 
     void reload() throws IOException, InterruptedException {
@@ -146,8 +149,6 @@ public final class PostgresTools {
         DurableFile.move(folder.unfinished(), folder.data());
         DurableFile.syncName(folder.root());
     }
-
-    
 
     /** Executes a command of {@code pg_ctl}, and waits until it has taken effect. */
     void control(Duration limit, String... command) throws IOException, InterruptedException {

@@ -1,15 +1,11 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.metadata.database.CatalogueCopiesReader;
-import javax.sql.DataSource;
-import java.util.concurrent.Semaphore;
-import java.io.InputStream;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.postgres.CatalogueSchemas;
@@ -28,12 +24,14 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -45,7 +43,9 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -100,8 +100,8 @@ class BackupIT {
             rows.begin(killed, place.address());
             Files.createFile(backups.resolve(killed.file() + ".partial"));
 
-            BackupRows.Row row =
-                    BackupCreator.create(environment(VARIABLES), source, rows, () -> BackupPlace.of(place.address(), VARIABLES), 1, _ -> {});
+            BackupRows.Row row = BackupCreator.create(
+                    environment(VARIABLES), source, rows, () -> BackupPlace.of(place.address(), VARIABLES), 1, _ -> {});
             name = row.name();
 
             assertThat(row.tested()).isTrue();
@@ -174,9 +174,11 @@ class BackupIT {
         String missing = folder.resolve("not-mounted").toString();
         try (BackupRows rows = BackupRows.open(source)) {
             BackupEnvironment otherKey = environment(Map.of(BackupEncryption.KEY, "cd".repeat(32)));
-            assertThatThrownBy(() -> BackupCreator.create(otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
+            assertThatThrownBy(() -> BackupCreator.create(
+                            otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
                     .hasMessageContaining("is not the key of this catalogue");
-            assertThatThrownBy(() -> BackupCreator.create(environment(VARIABLES), source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
+            assertThatThrownBy(() -> BackupCreator.create(
+                            environment(VARIABLES), source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
                     .hasMessageContaining("does not exist");
             assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
         }
@@ -184,66 +186,89 @@ class BackupIT {
     }
 
     @Test
- void placeThatHangsIsGivenUpAndHoldsNoSnapshot() throws Exception {
- HangingPlace hanging = new HangingPlace("/hangs", new Semaphore(0));
- BackupPlace place = new WatchedPlace(hanging, Duration.ofMillis(200));
- try (BackupRows rows = BackupRows.open(source)) {
- for (int attempt = 0; attempt < 2; attempt++) {
- assertThatThrownBy(() -> BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, _ -> {})).hasMessageContaining("no progress");
- }
+    void placeThatHangsIsGivenUpAndHoldsNoSnapshot() throws Exception {
+        HangingPlace hanging = new HangingPlace("/hangs", new Semaphore(0));
+        BackupPlace place = new WatchedPlace(hanging, Duration.ofMillis(200));
+        try (BackupRows rows = BackupRows.open(source)) {
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThatThrownBy(() ->
+                                BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, _ -> {}))
+                        .hasMessageContaining("no progress");
+            }
 
- assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
- assertThat(text(source.regional(), "select failure from backup_status")).contains("/hangs", "no progress");
- await().until(() -> text(source.regional(), "select count(*) from pg_stat_activity where state = 'idle in transaction'").equals("0"));
- assertThat(hanging.answers().getQueueLength()).isLessThan(2);
- } finally { hanging.answers().release(); }
- }
+            assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
+            assertThat(text(source.regional(), "select failure from backup_status"))
+                    .contains("/hangs", "no progress");
+            await().until(() -> text(
+                            source.regional(),
+                            "select count(*) from pg_stat_activity where state = 'idle in transaction'")
+                    .equals("0"));
+            assertThat(hanging.answers().getQueueLength()).isLessThan(2);
+        } finally {
+            hanging.answers().release();
+        }
+    }
 
- private record HangingPlace(String address, Semaphore answers) implements BackupPlace {
- @Override public Map<BackupName, Long> list() { return Map.of(); }
+    private record HangingPlace(String address, Semaphore answers) implements BackupPlace {
+        @Override
+        public Map<BackupName, Long> list() {
+            return Map.of();
+        }
 
- @Override public void write(BackupName name, long estimatedBytes, Source content) { answers.acquireUninterruptibly(); }
+        @Override
+        public void write(BackupName name, long estimatedBytes, Source content) {
+            answers.acquireUninterruptibly();
+        }
 
- @Override public InputStream read(BackupName name) { return InputStream.nullInputStream(); }
+        @Override
+        public InputStream read(BackupName name) {
+            return InputStream.nullInputStream();
+        }
 
- @Override public void delete(BackupName name) { answers.acquireUninterruptibly(); }
- }
+        @Override
+        public void delete(BackupName name) {
+            answers.acquireUninterruptibly();
+        }
+    }
 
- @Test
- void backupIsKeptAsUntestedIfNoServerStarts(@TempDir Path backups) throws Exception {
- Path blocked = new DataFolder(Files.createDirectories(new DataFolder(folder).backupTest())).postgres();
- Files.createSymbolicLink(blocked, backups.resolve("nowhere"));
- List<String> steps = new ArrayList<>();
- try (BackupRows rows = BackupRows.open(source)) {
- BackupRows.Row row = BackupCreator.create(environment(VARIABLES), source, rows, () -> new BackupFolder(backups), 1, steps::add);
- rows.forget(row.name());
+    @Test
+    void backupIsKeptAsUntestedIfNoServerStarts(@TempDir Path backups) throws Exception {
+        Path blocked = new DataFolder(Files.createDirectories(new DataFolder(folder).backupTest())).postgres();
+        Files.createSymbolicLink(blocked, backups.resolve("nowhere"));
+        List<String> steps = new ArrayList<>();
+        try (BackupRows rows = BackupRows.open(source)) {
+            BackupRows.Row row = BackupCreator.create(
+                    environment(VARIABLES), source, rows, () -> new BackupFolder(backups), 1, steps::add);
+            rows.forget(row.name());
 
- assertThat(row.remarks()).contains("it could not be tested by a restore");
- assertThat(steps.getLast()).contains("cannot be tested", blocked.toString());
- assertThat(backups.resolve(row.name().file())).exists();
- } finally { Files.delete(blocked); }
- }
+            assertThat(row.remarks()).contains("it could not be tested by a restore");
+            assertThat(steps.getLast()).contains("cannot be tested", blocked.toString());
+            assertThat(backups.resolve(row.name().file())).exists();
+        } finally {
+            Files.delete(blocked);
+        }
+    }
 
- @Test
- void firstBackupBecomesOverdueAlthoughTheInstanceRestarts() throws Exception {
- String url = newDatabase("scheduled");
- DataSource database = PostgresSession.dataSource(url);
- assertThat(Schema.REGIONAL.createTables(database, "1")).isTrue();
- CatalogueCopiesReader status = new CatalogueCopiesReader(Map.of(Schema.REGIONAL, database));
- try (BackupRows rows = BackupRows.open(new DatabaseUrls(url, url))) {
- rows.noteSchedule(Duration.ofDays(1));
- assertThat(status.read().backup().overdue()).isFalse();
+    @Test
+    void firstBackupBecomesOverdueAlthoughTheInstanceRestarts() throws Exception {
+        String url = newDatabase("scheduled");
+        DataSource database = PostgresSession.dataSource(url);
+        assertThat(Schema.REGIONAL.createTables(database, "1")).isTrue();
+        CatalogueCopiesReader status = new CatalogueCopiesReader(Map.of(Schema.REGIONAL, database));
+        try (BackupRows rows = BackupRows.open(new DatabaseUrls(url, url))) {
+            rows.noteSchedule(Duration.ofDays(1));
+            assertThat(status.read().backup().overdue()).isFalse();
 
- execute(url, "update backup_status set scheduled = scheduled - interval '25 hours'");
- rows.noteSchedule(Duration.ofDays(1));
- assertThat(status.read().backup().overdue()).isTrue();
+            execute(url, "update backup_status set scheduled = scheduled - interval '25 hours'");
+            rows.noteSchedule(Duration.ofDays(1));
+            assertThat(status.read().backup().overdue()).isTrue();
 
- rows.noteSchedule(Duration.ZERO);
- assertThat(status.read().backup().overdue()).isFalse();
- }
- }
+            rows.noteSchedule(Duration.ZERO);
+            assertThat(status.read().backup().overdue()).isFalse();
+        }
+    }
 
- @Test
+    @Test
     void snapshotWaitsForADeletionThatHasNotSeenTheBackup() throws Exception {
         String blob = text(source.regional(), ADD_BLOB);
         BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));

@@ -237,15 +237,23 @@ class ReplicatedPostgresIT {
         assertThatThrownBy(() -> recover(one, KEY, true)).hasMessageContaining("has a usable copy");
     }
 
-    @Test void anInterruptedStartLeavesNoServer() throws Exception {
- start(drives.subList(0, 1), KEY); stop(); Consumer<String> interrupt = step -> { if (step.startsWith("PostgreSQL on")) { Thread.currentThread().interrupt(); } };
+    @Test
+    void anInterruptedStartLeavesNoServer() throws Exception {
+        start(drives.subList(0, 1), KEY);
+        stop();
+        Consumer<String> interrupt = step -> {
+            if (step.startsWith("PostgreSQL on")) {
+                Thread.currentThread().interrupt();
+            }
+        };
 
- assertThatThrownBy(() -> ReplicatedPostgres.start(options(drives), secrets(KEY), interrupt)).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> ReplicatedPostgres.start(options(drives), secrets(KEY), interrupt))
+                .isInstanceOf(InterruptedException.class);
 
- assertThat(primary().process()).isEmpty();
- }
+        assertThat(primary().process()).isEmpty();
+    }
 
- @Test
+    @Test
     void foldersOnTheDiskOfThePrimaryGetNothing() throws Exception {
         ReplicatedPostgres postgres = ReplicatedPostgres.start(options(drives, Disk::of), secrets(KEY), progress);
         started.add(postgres);
@@ -446,14 +454,17 @@ class ReplicatedPostgresIT {
                 .isPresent();
     }
 
-    @Test void secretsDoNotCountAsRecordedWhileNoDriveWorks() throws Exception {
- start(drives.subList(0, 1), KEY);
- Files.delete(drives.getFirst().resolve("superblock"));
+    @Test
+    void secretsDoNotCountAsRecordedWhileNoDriveWorks() throws Exception {
+        start(drives.subList(0, 1), KEY);
+        Files.delete(drives.getFirst().resolve("superblock"));
 
- await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(started.getLast()::awaitRecord).hasMessageContaining("drives"));
- }
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThatThrownBy(started.getLast()::awaitRecord).hasMessageContaining("drives"));
+    }
 
- @Test
+    @Test
     void copiesAreNotCalledCompleteAfterAMoveToAnotherServer() throws Exception {
         startWithTables();
         stop();
