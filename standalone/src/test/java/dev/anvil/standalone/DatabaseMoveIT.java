@@ -53,10 +53,9 @@ class DatabaseMoveIT {
     void acknowledgedChangesSurviveFailedMovesAndTheSuccessfulOne() throws Exception {
         Path data = folder.resolve("data");
         try (EmbeddedPostgres other =
-                EmbeddedPostgres.start(folder.resolve("other"), "superuser", System.getenv(), System.out::println)) {
-            String superuser = other.urls().global();
-            query(superuser, "create role owner login createdb password 'p@ss'");
-            String server = superuser.replace("anvil:superuser", "owner:p%40ss").replace("/anvil_global", "");
+                EmbeddedPostgres.start(folder.resolve("other"), "p@ss", System.getenv(), System.out::println)) {
+            String used = other.urls().global().replace("p@ss", "p%40ss");
+            String server = used.replace("/anvil_global", "");
             Map<String, String> expected;
             Map<String, String> earlierVariables;
             try (Instance up = Instance.up(data, Map.of(), "--buckets", BUCKET);
@@ -74,8 +73,8 @@ class DatabaseMoveIT {
                                     all -> all.queueConfigurations(rule -> rule.queueArn("arn:minio:sqs::down:webhook")
                                             .eventsWithStrings("s3:ObjectCreated:*"))));
                 }
-                query(superuser, "create table important (id integer)");
-                assertThat(move(up, superuser).output()).contains("anvil_global of the new server is not empty");
+                query(used, "create table important (id integer)");
+                assertThat(move(up, used).output()).contains("anvil_global of the new server is not empty");
                 assertThat(move(up, server.replace("p%40ss", "wrong")).output())
                         .contains("were not moved", "password authentication failed")
                         .doesNotContain("wrong");

@@ -36,9 +36,11 @@ public record DatabaseOptions(
     }
 
     /** Returns whether it is a failure if no drive can be read. */
- public boolean expectsDrives() { return !drives.isEmpty() && !currentDrives().isEmpty(); }
+    public boolean expectsDrives() {
+        return !drives.isEmpty() && !currentDrives().isEmpty();
+    }
 
-/** Does not contain the environment, which has secrets. */
+    /** Does not contain the environment, which has secrets. */
     @Override
     public String toString() {
         return "DatabaseOptions[" + folder + "]";

@@ -1,6 +1,11 @@
 package dev.anvil.cluster;
 
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Tool;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -8,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Direct access to the regional database of a running site, mostly to cause faults. */
 final class RegionalDatabase {
@@ -17,11 +23,13 @@ final class RegionalDatabase {
     private final String password;
     private final String server;
     private final String name;
+    private final Path data;
 
     RegionalDatabase(Instance suite) {
         String[] parts = suite.value("REGIONAL_DATABASE_URL")
                 .substring("postgres://".length())
                 .split("[:@]", 3);
+        this.data = suite.data().resolve("postgres/data");
         this.user = parts[0];
         this.password = parts[1];
         this.server = "jdbc:postgresql://" + parts[2].substring(0, parts[2].indexOf('/') + 1);
@@ -61,10 +69,13 @@ final class RegionalDatabase {
 
     /** Reports a nearly full file system, as {@code anvil up} does. */
     void setDiskFull(boolean full) {
-        execute(
-                name,
-                full ? "alter system set anvil.disk_full = 'on'" : "alter system reset anvil.disk_full",
-                "select pg_reload_conf()");
+        try {
+            Files.writeString(data.resolve("postgresql.auto.conf"), full ? "anvil.disk_full = on\n" : "");
+            String process = Files.readAllLines(data.resolve("postmaster.pid")).getFirst();
+            new Tool(data.getParent(), Map.of()).run("kill", "-HUP", process).succeeded();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Ends the leases and the pauses of the replication, as if a minute had passed. */

@@ -1,6 +1,7 @@
 package dev.anvil.postgres.drive;
 
 import dev.anvil.model.DurableFile;
+import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ final class PostgresConfigurationFiles {
     private static final Map<String, String> GENERATED = Map.of(
             "postgresql.conf", "include_if_exists = 'anvil.conf'\n",
             "postgresql.auto.conf", "",
-            "pg_hba.conf", "host all,replication all 127.0.0.1/32 scram-sha-256\n",
+            "pg_hba.conf", EmbeddedPostgres.CLIENTS,
             "pg_ident.conf", "");
 
     private PostgresConfigurationFiles() {}

@@ -9,7 +9,7 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -33,6 +33,23 @@ public final class EmbeddedPostgres implements AutoCloseable {
             shared_buffers = 64MB
             fsync = on
             jit = off""";
+
+    /** The content of {@code pg_hba.conf}. */
+    public static final String CLIENTS = "host all,replication all 127.0.0.1/32 scram-sha-256\n";
+
+    /**
+     * The superuser has no password, so no session can run programs or write files. Our user gets only what standbys,
+     * failovers, moves and further regions need. Each line is a transaction.
+     */
+    private static final String SETUP = """
+            create user %1$s createdb replication password '%2$s'
+            grant pg_monitor, pg_checkpoint, pg_signal_backend, pg_signal_autovacuum_worker to %1$s
+            grant execute on function pg_promote, pg_switch_wal to %1$s
+            grant set on parameter deadlock_timeout to %1$s
+            alter database postgres owner to %1$s
+            create database %3$s owner %1$s strategy = file_copy
+            create database %4$s owner %1$s strategy = file_copy
+            """;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
@@ -163,42 +180,32 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throws IOException, InterruptedException {
         Path temporary = folder.unfinished();
         FileSystemUtils.deleteRecursively(temporary);
-        Path passwordFile = Files.createTempFile(
-                folder.root(),
-                "password",
-                "",
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        try {
-            Files.writeString(passwordFile, password + "\n");
-            tools.run(
-                    TIMEOUT,
-                    "",
-                    "initdb",
-                    "-D",
-                    temporary.toString(),
-                    "-U",
-                    USER,
-                    "--auth=scram-sha-256",
-                    // A password of 256 random bits needs no stretching, and a failover opens dozens of sessions.
-                    "--set=scram_iterations=1",
-                    "--pwfile=" + passwordFile,
-                    "--encoding=UTF8",
-                    "--no-locale",
-                    "--data-checksums",
-                    "--no-sync");
-        } finally {
-            Files.deleteIfExists(passwordFile);
-        }
-        Path configuration = temporary.resolve("postgresql.conf");
-        // Passwords that people choose later get the default number of iterations.
-        String settings = Files.readString(configuration).replaceFirst("(?m)^scram_iterations.*$", "");
-        Files.writeString(configuration, settings + "\ninclude_if_exists = 'anvil.conf'\n");
         tools.run(
                 TIMEOUT,
-                "CREATE DATABASE " + GLOBAL + " STRATEGY = file_copy\nCREATE DATABASE " + REGIONAL
-                        + " STRATEGY = file_copy\n",
+                "",
+                "initdb",
+                "-D",
+                temporary.toString(),
+                "--username=postgres",
+                "--auth=reject",
+                "--encoding=UTF8",
+                "--no-locale",
+                "--data-checksums",
+                "--no-sync");
+        Files.writeString(temporary.resolve("pg_hba.conf"), CLIENTS);
+        Files.writeString(
+                temporary.resolve("postgresql.conf"),
+                "\ninclude_if_exists = 'anvil.conf'\n",
+                StandardOpenOption.APPEND);
+        tools.run(
+                TIMEOUT,
+                SETUP.formatted(USER, password.replace("'", "''"), GLOBAL, REGIONAL),
                 "postgres",
                 "--single",
+                // A password of 256 random bits needs no stretching, and a failover opens dozens of sessions.
+                "--scram_iterations=1",
+                "--exit_on_error=on",
+                "--log_min_error_statement=panic",
                 "-F",
                 "-D",
                 temporary.toString(),

@@ -186,7 +186,8 @@ class ReplicatedPostgresIT {
     @Test
     void theConfigurationOnADriveIsIgnoredAndThatOfTheOperatorReturns() throws Exception {
         List<Path> one = drives.subList(0, 1);
-        runAlone("alter system set max_connections = 410");
+        runAlone("select 1");
+        Files.writeString(primary().data().resolve("postgresql.auto.conf"), "max_connections = 410\n");
         Files.writeString(
                 primary().data().resolve("postgresql.conf"),
                 "include_if_exists = 'own.conf'\n",
@@ -209,8 +210,7 @@ class ReplicatedPostgresIT {
         start(one, KEY);
         assertThat(trace).doesNotExist();
         assertThat(sql("show recovery_end_command")).isEmpty();
-        assertThat(sql("select count(*) from pg_hba_file_rules where auth_method = 'trust'"))
-                .isEqualTo("0");
+        assertThat(primary().data().resolve("pg_hba.conf")).content().doesNotContain("trust");
         assertThat(sql("show max_connections")).isEqualTo("410");
     }
 

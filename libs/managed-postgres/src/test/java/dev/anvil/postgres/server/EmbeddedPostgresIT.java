@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,17 @@ class EmbeddedPostgresIT {
             assertThat(EmbeddedPostgres.isOwn(root.resolve("postgres"), PASSWORD, server.urls()))
                     .isTrue();
             assertThatThrownBy(() -> connect(url(server, "wrong"))).hasMessageContaining("password");
+            for (String statement : List.of(
+                    "copy (select) to program 'cat'",
+                    "select pg_read_file('PG_VERSION')",
+                    "alter system set archive_command = 'true'",
+                    "create function run(cstring) returns int language c as 'libc.so.6', 'system'",
+                    "set role postgres")) {
+                assertThatThrownBy(() -> run(server.urls().global(), statement))
+                        .hasMessageContaining("permission denied");
+            }
+            assertThatThrownBy(() -> connect(server.urls().global().replace("//anvil:", "//postgres:")))
+                    .hasMessageContaining("password");
             run(url, "create table kept(it text)");
             run(url, "insert into kept values ('yes')");
         }
