@@ -13,6 +13,7 @@ import dev.anvil.postgres.drive.CatalogueRecovery;
 import dev.anvil.postgres.member.CatalogueTakeover;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.database.DatabaseWiring;
+import dev.anvil.standalone.lifecycle.InstancePart;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
@@ -22,7 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -69,6 +73,12 @@ final class RecoverCommand implements Callable<Integer> {
             names = "--replace",
             description = "Recover although DIR has a catalogue. That one is kept under another name.")
     private boolean replace;
+
+    @Option(
+            names = "--trust-drives",
+            description = "Use the files of the newest copy, and not only its rows. This is faster, and works with"
+                    + " damaged pages, but it runs any code that was planted on the drives.")
+    private boolean trustDrives;
 
     @Option(
             names = "--discard-copies",
@@ -188,6 +198,7 @@ final class RecoverCommand implements Callable<Integer> {
                     folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
         }
         CatalogueRecovery.Result result;
+        CountDownLatch cleanedUp = new CountDownLatch(1);
         try (CatalogueRecovery recovery = new CatalogueRecovery(
                 folder, named, DatabaseWiring.DRIVES, System.getenv(), new StartupProgress(System.out)::print)) {
             String key = EncryptionKeyPrompt.read(folder, System.getenv(), recovery::isKeyOfDrives);
@@ -200,7 +211,13 @@ final class RecoverCommand implements Callable<Integer> {
                         """, dryRun ? "can be" : "were", command("up", folder));
                 return 0;
             }
-            result = recovery.run(key, dryRun);
+            interruptAtSignal(cleanedUp);
+            result = recovery.run(
+                    key,
+                    dryRun,
+                    trustDrives ? Optional.empty() : Optional.of(LocalCatalogue.rowCopier(DatabaseWiring.schemas())));
+        } finally {
+            cleanedUp.countDown();
         }
         if (!dryRun) {
             DatabaseWiring.checkTakeover(folder, System.getenv(), System.out::println)
@@ -216,6 +233,10 @@ final class RecoverCommand implements Callable<Integer> {
             System.out.printf(
                     "At least %s missing. Mount new disks in their place, so that the objects can be repaired.%n",
                     result.missingDrives() == 1 ? "1 drive is" : result.missingDrives() + " drives are");
+            if (result.doubt().isEmpty()) {
+                System.out.println("These drives cannot show whether the store was forced to continue without them, by"
+                        + " --discard-copies. If it was, they are outdated: recover from the other drives.");
+            }
         }
         if (dryRun) {
             System.out.println("This was a dry run, so nothing was recovered.");
@@ -233,6 +254,20 @@ final class RecoverCommand implements Callable<Integer> {
                     """, command("up", folder), command("admin verify", folder), command("admin sweep resume", folder));
         }
         return result.doubt().isEmpty() ? 0 : MAYBE_INCOMPLETE;
+    }
+
+    /** The servers of a recovery would outlive this process, and killing one would make its copy look damaged. */
+    private static void interruptAtSignal(CountDownLatch cleanedUp) {
+        Thread command = Thread.currentThread();
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> InstancePart.closeOrReport("the recovery", () -> {
+                    if (cleanedUp.getCount() > 0) {
+                        command.interrupt();
+                    }
+                    if (!cleanedUp.await(1, TimeUnit.MINUTES)) {
+                        throw new IOException("its PostgreSQL may run until the next recovery");
+                    }
+                })));
     }
 
     private static String command(String name, DataFolder folder) {

@@ -72,7 +72,7 @@ final class RegionalDatabase {
         try {
             Files.writeString(data.resolve("postgresql.auto.conf"), full ? "anvil.disk_full = on\n" : "");
             String process = Files.readAllLines(data.resolve("postmaster.pid")).getFirst();
-            new Tool(data.getParent(), Map.of()).run("kill", "-HUP", process).succeeded();
+            new Tool(data.resolve(".."), Map.of()).run("kill", "-HUP", process).succeeded();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import dev.anvil.runtime.database.SchemaMigrations;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -205,7 +206,9 @@ final class DatabaseCopy implements AutoCloseable {
         source.execute("lock table " + CopiedTable.namesOf(tables) + " in exclusive mode");
         catchUp();
         alterTables("enable trigger user");
-        target.executeAll(source.sequenceStatements());
+        for (Map.Entry<String, Long> sequence : source.sequences()) {
+            target.setSequence(sequence.getKey(), sequence.getValue());
+        }
         target.executeAll(foreignKeyStatements);
         target.execute("drop function anvil_move.row_hash cascade");
     }

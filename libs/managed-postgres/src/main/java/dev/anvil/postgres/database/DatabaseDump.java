@@ -2,12 +2,22 @@ package dev.anvil.postgres.database;
 
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DataFormat;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.database.SchemaMigrations;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyOut;
 
@@ -17,7 +27,7 @@ import org.postgresql.copy.CopyOut;
  *
  * <pre>
  *   checksum of the baseline, version,
- *   number of tables, (name, columns, (length, row)…, 0)…, number of sequences, statement…
+ *   number of tables, (name, columns, (length, row)…, 0)…, number of sequences, (name, value)…
  * </pre>
  */
 public final class DatabaseDump {
@@ -52,16 +62,17 @@ public final class DatabaseDump {
             }
             out.writeInt(0);
         }
-        List<String> sequences = source.sequenceStatements();
+        List<Map.Entry<String, Long>> sequences = source.sequences();
         out.writeInt(sequences.size());
-        for (String statement : sequences) {
-            out.writeUTF(statement);
+        for (Map.Entry<String, Long> sequence : sequences) {
+            out.writeUTF(sequence.getKey());
+            out.writeLong(sequence.getValue());
         }
         source.execute("commit");
         source.execute("select pg_advisory_unlock_shared(" + SchemaMigrations.MIGRATION_LOCK + ")");
     }
 
-    /** Loads a dump into an empty database, and migrates it to this release. The input must be authenticated. */
+    /** Loads a dump into an empty database, and migrates it to this release. It executes nothing of the input. */
     public static void load(DataInputStream in, SchemaMigrations schema, String url)
             throws SQLException, IOException, InterruptedException {
         requireOwnBaseline("the backup", schema, in.readInt());
@@ -85,12 +96,40 @@ public final class DatabaseDump {
                 loadRows(in, table, target);
             }
             for (int left = in.readInt(); left > 0; left--) {
-                target.execute(in.readUTF());
+                target.setSequence(in.readUTF(), in.readLong());
             }
             target.executeAll(foreignKeys);
             target.execute("commit");
         }
         schema.migrate(PostgresSession.dataSource(url));
+    }
+
+    /** Loads a dump while it is written. */
+    static void copy(String sourceUrl, SchemaMigrations schema, String targetUrl)
+            throws SQLException, IOException, InterruptedException {
+        Pipe pipe = Pipe.open();
+        try (PostgresSession source = PostgresSession.open(sourceUrl);
+                DataInputStream in =
+                        new DataInputStream(new BufferedInputStream(Channels.newInputStream(pipe.source())))) {
+            FutureTask<Boolean> writing = new FutureTask<>(() -> {
+                try (DataOutputStream out =
+                        new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(pipe.sink())))) {
+                    takeSnapshot(source);
+                    write(source, out);
+                    return true;
+                }
+            });
+            Thread.ofVirtual().name("dump").start(writing);
+            try {
+                load(in, schema, targetUrl);
+            } catch (EOFException e) {
+                // The writer knows why the dump has ended early.
+                boolean _ = writing.get();
+                throw e;
+            }
+        } catch (ExecutionException e) {
+            throw new IOException(FailureMessage.of(Objects.requireNonNull(e.getCause())), e);
+        }
     }
 
     /** Refuses a database whose dump this version could not load. */

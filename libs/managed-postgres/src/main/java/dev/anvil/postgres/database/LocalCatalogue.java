@@ -4,9 +4,11 @@ package dev.anvil.postgres.database;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.DriveAccess;
 import dev.anvil.postgres.NodeSettings;
+import dev.anvil.postgres.drive.CatalogueRecovery;
 import dev.anvil.postgres.drive.RestoreMarker;
 import dev.anvil.postgres.member.MemberFolder;
 import dev.anvil.postgres.server.EmbeddedPostgres;
@@ -57,6 +59,14 @@ public record LocalCatalogue(DataFolder folder) {
     public Path discardCopies(DriveAccess drives, Consumer<String> progress) throws IOException {
         RestoreMarker.writeWithoutWitnesses(folder, drives, progress);
         return RestoreMarker.file(folder);
+    }
+
+    /** Lets a recovery create all tables and functions anew, and take only the rows from the drives. */
+    public static CatalogueRecovery.RowCopier rowCopier(CatalogueSchemas schemas) {
+        return (source, target) -> {
+            DatabaseDump.copy(source.global(), schemas.global(), target.global());
+            DatabaseDump.copy(source.regional(), schemas.regional(), target.regional());
+        };
     }
 
     /** A second, empty catalogue would contain none of the objects. */

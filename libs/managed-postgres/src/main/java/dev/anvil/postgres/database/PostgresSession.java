@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import javax.sql.DataSource;
 import org.postgresql.Driver;
@@ -146,11 +147,15 @@ public final class PostgresSession implements AutoCloseable {
         return additions;
     }
 
-    /** Returns the statements that give the sequences of a copy their present values. */
-    List<String> sequenceStatements() throws SQLException {
-        return column("""
-                select format('select setval(%L, %s)', format('public.%I', sequencename), last_value)
-                from pg_sequences where schemaname = 'public' and last_value is not null""");
+    /** Returns the present values of the sequences that were used, by their names. */
+    List<Map.Entry<String, Long>> sequences() throws SQLException {
+        return rows("""
+                select format('public.%I', sequencename), last_value
+                from pg_sequences where schemaname = 'public' and last_value is not null""", (row, _) -> Map.entry(row.getString(1), row.getLong(2)));
+    }
+
+    void setSequence(String name, long value) throws SQLException {
+        var _ = rows("select setval(?::regclass, ?)", (row, _) -> row.getLong(1), name, value);
     }
 
     /** From now on, the session ends if the server does not answer within this time. */

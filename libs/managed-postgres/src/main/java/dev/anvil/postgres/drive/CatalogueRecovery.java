@@ -7,6 +7,8 @@ import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
+import dev.anvil.nativecode.Sandbox;
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.DriveAccess;
 import dev.anvil.postgres.server.BaseBackup;
 import dev.anvil.postgres.server.EmbeddedPostgres;
@@ -44,6 +46,9 @@ import org.springframework.util.FileSystemUtils;
 /**
  * Rebuilds a data folder from the drives. Each standby is copied to the data folder, replayed and verified there, and
  * the newest one is kept. The drives are only read, so a recovery can be interrupted and repeated.
+ *
+ * <p>The files of a database can contain code, and those on a drive may be forged. Their server therefore runs in a
+ * {@link Sandbox}, and only its rows reach the new catalogue.
  */
 public final class CatalogueRecovery implements AutoCloseable {
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(24);
@@ -53,6 +58,14 @@ public final class CatalogueRecovery implements AutoCloseable {
 
     /** The entries of a standby that hold data. Others could be included by the operator's configuration. */
     private static final Pattern DATA = Pattern.compile("PG_VERSION|backup_label|base|global|pg_[a-z_]+");
+
+    private static final String IF_TRUSTED =
+            "If you are sure that the drives were not tampered with, add --trust-drives";
+
+    /** Fills the empty databases of a new server. */
+    public interface RowCopier {
+        void copy(DatabaseUrls source, DatabaseUrls target) throws IOException, SQLException, InterruptedException;
+    }
 
     private record FoundDrive(Path folder, DriveAccess.Identity superblock, Optional<RecoveryRecord> record) {}
 
@@ -198,9 +211,17 @@ public final class CatalogueRecovery implements AutoCloseable {
                                 + " had at the last start, or after the last rotation"));
     }
 
-    /** @param dryRun whether the result is discarded */
-    public Result run(String encryptionKey, boolean dryRun) throws IOException, InterruptedException {
+    /**
+     * @param dryRun whether the result is discarded
+     * @param rows empty if the operator trusts the drives, so that the files of the copy become the catalogue
+     */
+    public Result run(String encryptionKey, boolean dryRun, Optional<RowCopier> rows)
+            throws IOException, InterruptedException {
         InstanceFiles files = decrypt(encryptionKey);
+        if (rows.isPresent() && !Sandbox.isAvailable()) {
+            throw new CommandFailure("the copies can contain code, and this kernel cannot confine it: use Linux 5.13 or"
+                    + " later with Landlock. " + IF_TRUSTED);
+        }
         deleteWorkspace();
         PostgresFolder.createPrivate(workspace);
         // The servers of an instance that was killed would change the files while they are copied.
@@ -224,13 +245,35 @@ public final class CatalogueRecovery implements AutoCloseable {
                 record.witnesses().drives().stream()
                         .filter(id -> !found.contains(id))
                         .count());
+        PostgresTools newest = copies.getFirst().tools();
+        if (!dryRun && result.doubt().isPresent()) {
+            haltDeletions(newest, files.postgresPassword());
+        }
+        PostgresFolder recovered =
+                rows.isPresent() ? rebuild(newest, files.postgresPassword(), rows.get()) : newest.folder();
         if (!dryRun) {
-            if (result.doubt().isPresent()) {
-                haltDeletions(copies.getFirst().tools(), files.postgresPassword());
-            }
-            install(copies.getFirst().tools().folder(), files);
+            install(recovered, files);
         }
         return result;
+    }
+
+    private PostgresFolder rebuild(PostgresTools copy, String password, RowCopier rows)
+            throws IOException, InterruptedException {
+        progress.accept("loading the rows of the newest copy into new databases");
+        PostgresFolder rebuilt = new PostgresFolder(workspace.resolve("rebuilt"));
+        try (EmbeddedPostgres target = EmbeddedPostgres.start(rebuilt.root(), password, environment, _ -> {})) {
+            LocalServer source = start(copy, password);
+            String databases = "select count(*) from pg_database";
+            if (!source.query(databases).equals(new LocalServer(target.port(), password).query(databases))) {
+                throw new IOException("the copy has further databases, which would be lost");
+            }
+            rows.copy(EmbeddedPostgres.urls(source.port(), password), target.urls());
+            return rebuilt;
+        } catch (IOException | SQLException | CommandFailure e) {
+            throw new CommandFailure("the rows cannot be loaded: " + FailureMessage.of(e) + ". " + IF_TRUSTED, e);
+        } finally {
+            var _ = copy.stop();
+        }
     }
 
     private static Set<String> ids(Stream<FoundDrive> drives) {
@@ -314,6 +357,9 @@ public final class CatalogueRecovery implements AutoCloseable {
             return Optional.of(new Replayed(
                     drive, name.get(), position, lastUnreached, intact, intact && isBehindDrives(server), tools));
         } catch (IOException | UncheckedIOException | SQLException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             requireSpace(0);
             progress.accept("the copy on " + drive + " cannot be used: " + FailureMessage.of(e));
             var _ = tools.stop();
@@ -383,12 +429,14 @@ public final class CatalogueRecovery implements AutoCloseable {
     private static LocalServer start(PostgresTools tools, String password) throws IOException, InterruptedException {
         LocalServer server = LocalServer.onFreePort(password);
         DurableFile.write(tools.folder().settings(), EmbeddedPostgres.COMMON_SETTINGS);
-        tools.start(
-                REPLAY_TIMEOUT,
-                Stream.concat(
-                                DriveServer.ownSettings(server).stream(),
-                                Stream.of("hot_standby=off", "restore_command=false", "synchronous_commit=local"))
-                        .toArray(String[]::new));
+        tools.sandboxed(OptionalInt.empty())
+                .start(
+                        REPLAY_TIMEOUT,
+                        Stream.concat(
+                                        DriveServer.ownSettings(server).stream(),
+                                        Stream.of(
+                                                "hot_standby=off", "restore_command=false", "synchronous_commit=local"))
+                                .toArray(String[]::new));
         while (true) {
             try (Connection _ = server.connect("postgres")) {
                 return server;
@@ -402,11 +450,14 @@ public final class CatalogueRecovery implements AutoCloseable {
         }
     }
 
-    private boolean isIntact(LocalServer server, Path drive) throws SQLException {
+    private boolean isIntact(LocalServer server, Path drive) throws SQLException, InterruptedException {
         try {
             BaseBackup.verify(server, OptionalInt.empty());
             return true;
         } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             progress.accept("the copy on " + drive + " is damaged: " + FailureMessage.of(e));
             return false;
         }

@@ -155,7 +155,8 @@ final class DriveServer {
             throws IOException, InterruptedException {
         var _ = tools.stop();
         PostgresConfigurationFiles.generate(folder);
-        Standby standby = new Standby(tools, this::writeSettings, upstream, ownSettings(server));
+        Standby standby = new Standby(
+                tools.sandboxed(OptionalInt.of(primary.port())), this::writeSettings, upstream, ownSettings(server));
         process = Optional.of(standby.process());
         return standby;
     }
@@ -168,6 +169,8 @@ final class DriveServer {
                 "shared_buffers=32MB",
                 "max_wal_size=256MB",
                 "min_wal_size=32MB",
+                // The sandbox has no access to /dev/shm, where the primary has its memory.
+                "dynamic_shared_memory_type=sysv",
                 "archive_mode=off");
     }
 

@@ -11,8 +11,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,7 +57,8 @@ final class LogTail {
     }
 
     /**
-     * Returns the position of the last record that was written completely, but not replayed.
+     * Returns the position of the last record that was written completely, but not replayed. It is
+     * {@link Long#MAX_VALUE} if the replay has ended at a file that is missing or short, which can have had any record.
      *
      * @param end the position after the last record that was replayed
      */
@@ -70,6 +73,9 @@ final class LogTail {
                     .sorted()
                     .toList();
         }
+        if (!hasFilesFor(end, segments)) {
+            return OptionalLong.of(Long.MAX_VALUE);
+        }
         for (Path segment : segments.reversed()) {
             OptionalLong last = new LogTail(segment).lastRecordAfter(end);
             if (last.isPresent()) {
@@ -77,6 +83,28 @@ final class LogTail {
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** PostgreSQL creates each file at its full size. The record at the end may continue in the next one. */
+    private static boolean hasFilesFor(long end, List<Path> segments) throws IOException {
+        Map<Long, Path> whole = new HashMap<>();
+        for (Path segment : segments) {
+            if (Files.size(segment) == SEGMENT_BYTES) {
+                whole.put(startOf(segment) / SEGMENT_BYTES, segment);
+            }
+        }
+        Path last = whole.get(end / SEGMENT_BYTES);
+        return last != null && (whole.containsKey(end / SEGMENT_BYTES + 1) || !new LogTail(last).continuesAfter(end));
+    }
+
+    private boolean continuesAfter(long end) {
+        int index = 0;
+        while (positionOf(index) < end) {
+            index += Long.BYTES;
+        }
+        int left = records.limit() - index;
+        return left < RECORD_HEADER_BYTES
+                || (hasHeader(index, Integer.MAX_VALUE, SEGMENT_BYTES) && records.getInt(index) > left);
     }
 
     private static long startOf(Path segment) {

@@ -490,6 +490,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 primarySession.checkpoint();
                 commitsWait = true;
             }
+            // A new copy ends with a file of the log. A recovery could not tell that from the loss of the next file.
+            primarySession.writeToLog();
             settingPosition = OptionalLong.of(primarySession.flushed());
         } else if (isOverdue()) {
             throw new CommandFailure("PostgreSQL does not apply the value of synchronous_standby_names that the copies"

@@ -50,7 +50,7 @@ public final class ControlSession implements AutoCloseable {
         return jdbc.sql("""
                 select string_agg(format('%s = %L', name, setting), chr(10)) from pg_settings
                 where name in ('max_connections', 'max_locks_per_transaction', 'max_prepared_transactions',
-                    'max_wal_senders', 'max_worker_processes', 'dynamic_shared_memory_type', 'log_timezone')
+                    'max_wal_senders', 'max_worker_processes', 'log_timezone')
                 """).query(String.class).single();
     }
 

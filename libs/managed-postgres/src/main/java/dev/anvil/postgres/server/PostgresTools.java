@@ -2,6 +2,7 @@ package dev.anvil.postgres.server;
 
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.EphemeralMode;
+import dev.anvil.nativecode.Sandbox;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -25,23 +28,49 @@ public final class PostgresTools {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration SYNC_TIMEOUT = Duration.ofHours(1);
 
+    /** What the programs need besides their own folder. {@code pg_ctl} starts the server through a shell. */
+    private static final List<Path> SYSTEM_FILES = Stream.of(
+                    "/lib",
+                    "/lib64",
+                    "/usr/lib",
+                    "/usr/lib64",
+                    "/usr/share/zoneinfo",
+                    "/etc/ld.so.cache",
+                    "/etc/passwd",
+                    "/dev/urandom",
+                    "/bin/sh")
+            .map(Path::of)
+            .toList();
+
+    /** The other variables of this process can be secrets. */
+    private static final Set<String> SANDBOX_VARIABLES = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
+
     private final PostgresFolder folder;
     private final Path home;
     private final List<String> prefix;
     private final Map<String, String> variables;
 
-    private PostgresTools(PostgresFolder folder, Path home, List<String> prefix, Map<String, String> variables) {
+    /** The words that start a server in its sandbox; empty if it has none. */
+    private final List<String> sandbox;
+
+    private PostgresTools(
+            PostgresFolder folder,
+            Path home,
+            List<String> prefix,
+            Map<String, String> variables,
+            List<String> sandbox) {
         this.folder = folder;
         this.home = home;
         this.prefix = prefix;
         this.variables = variables;
+        this.sandbox = sandbox;
     }
 
     public static PostgresTools of(PostgresFolder folder, Map<String, String> environment)
             throws IOException, InterruptedException {
         Path home = PostgresBinaries.of(environment).unpacked();
         boolean root = "root".equals(System.getProperty("user.name"));
-        PostgresTools tools = new PostgresTools(folder, home, root ? USER_NAMESPACE : List.of(), Map.of());
+        PostgresTools tools = new PostgresTools(folder, home, root ? USER_NAMESPACE : List.of(), Map.of(), List.of());
         if (root && !canUseUserNamespaces()) {
             throw new InvalidSettingException(
                     "the user",
@@ -64,7 +93,21 @@ public final class PostgresTools {
 
     /** Returns the tools for a standby, which finds the password of its primary in the environment. */
     public PostgresTools forStandby(PostgresFolder standby, String password) {
-        return new PostgresTools(standby, home, prefix, Map.of("PGPASSWORD", password));
+        return new PostgresTools(standby, home, prefix, Map.of("PGPASSWORD", password), List.of());
+    }
+
+    /**
+     * Returns the tools for data from a drive, which can contain any code. If the kernel has a {@link Sandbox}, the
+     * server can then change only its data and its log.
+     *
+     * @param primaryPort empty if the server needs no connection
+     */
+    public PostgresTools sandboxed(OptionalInt primaryPort) {
+        Sandbox limits = new Sandbox(
+                Stream.concat(SYSTEM_FILES.stream(), Stream.of(home)).toList(),
+                List.of(folder.data(), folder.log(), Path.of("/dev/null")),
+                primaryPort);
+        return Sandbox.isAvailable() ? new PostgresTools(folder, home, prefix, variables, limits.command()) : this;
     }
 
     public PostgresFolder folder() {
@@ -162,10 +205,17 @@ public final class PostgresTools {
             throws IOException, InterruptedException {
         Path log = folder.log();
         List<String> command = new ArrayList<>(prefix);
+        boolean confined = !sandbox.isEmpty() && arguments[0].equals("start");
+        if (confined) {
+            command.addAll(sandbox);
+        }
         command.add(home.resolve("bin").resolve(program).toString());
         command.addAll(List.of(arguments));
         long before = Files.exists(log) ? Files.size(log) : 0;
         ProcessBuilder builder = new ProcessBuilder(command);
+        if (confined) {
+            builder.environment().keySet().retainAll(SANDBOX_VARIABLES);
+        }
         builder.environment().putAll(variables);
         Process process = builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

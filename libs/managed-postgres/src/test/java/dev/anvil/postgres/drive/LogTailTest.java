@@ -24,7 +24,7 @@ class LogTailTest {
     @TempDir
     private Path root;
 
-    private final ByteBuffer segment = ByteBuffer.allocate(3 * PAGE_BYTES);
+    private final ByteBuffer segment = ByteBuffer.allocate(SEGMENT_BYTES);
 
     @Test
     void aRecordAfterAGapIsFoundAlsoAcrossPagesAndSegments() throws IOException {
@@ -58,6 +58,19 @@ class LogTailTest {
         assertThat(lastRecordAfter(START + 1_024)).hasValue(START + 1_024);
     }
 
+    @Test
+    void aFileThatIsMissingOrShortIsNotTheEnd() throws IOException {
+        int last = SEGMENT_BYTES - 32;
+        assertThat(lastRecordAfter(START + last)).isEmpty();
+        assertThat(lastRecordAfter(START + SEGMENT_BYTES)).hasValue(Long.MAX_VALUE);
+
+        segment.put(last, recordAt(START + last), 0, 32);
+        assertThat(lastRecordAfter(START + last)).hasValue(Long.MAX_VALUE);
+
+        segment.limit(PAGE_BYTES);
+        assertThat(lastRecordAfter(START + 1_024)).hasValue(Long.MAX_VALUE);
+    }
+
     private static byte[] recordAt(long position) {
         byte[] bytes = new byte[LENGTH];
         Arrays.fill(bytes, (byte) 1);
@@ -73,7 +86,8 @@ class LogTailTest {
     private OptionalLong lastRecordAfter(long end) throws IOException {
         PostgresFolder server = new PostgresFolder(root);
         Path log = Files.createDirectories(server.data().resolve("pg_wal"));
-        Files.write(log.resolve("000000010000000200000003"), segment.array());
+        Files.write(log.resolve("000000010000000200000002"), new byte[SEGMENT_BYTES]);
+        Files.write(log.resolve("000000010000000200000003"), Arrays.copyOf(segment.array(), segment.limit()));
         return LogTail.lastRecordAfter(end, server);
     }
 }

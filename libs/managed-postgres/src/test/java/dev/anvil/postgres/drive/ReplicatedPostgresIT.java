@@ -8,13 +8,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.PostgresProcesses;
+import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.Disk;
 import dev.anvil.model.NodeId;
+import dev.anvil.nativecode.Sandbox;
+import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.MemoryNodeSettings;
 import dev.anvil.postgres.TestDrives;
 import dev.anvil.postgres.TestSecrets;
+import dev.anvil.postgres.database.LocalCatalogue;
+import dev.anvil.postgres.database.PostgresSession;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresFolder;
@@ -27,7 +33,10 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,6 +72,9 @@ class ReplicatedPostgresIT {
     private final List<ReplicatedPostgres> started = new ArrayList<>();
     private final List<Path> drives = new ArrayList<>();
     private DataFolder folder;
+
+    /** Most tests have tables of their own, which only a recovery that trusts the drives keeps. */
+    private Optional<CatalogueRecovery.RowCopier> rows = Optional.empty();
 
     @BeforeEach
     void createDrives() throws IOException {
@@ -147,6 +159,12 @@ class ReplicatedPostgresIT {
 
         TestDrives.setEpoch(one.getFirst(), 2);
         assertThat(recover(one, KEY, true).doubt().orElse("")).contains("the drives have seen a later state");
+
+        Files.delete(standby(one.getFirst())
+                .data()
+                .resolve("pg_wal/00000001%016X".formatted(end / LogComparison.SEGMENT_BYTES)));
+        TestDrives.setEpoch(one.getFirst(), 0);
+        assertThat(recover(one, KEY, true).doubt().orElse("")).contains("the log of a copy is damaged");
     }
 
     @Test
@@ -212,6 +230,60 @@ class ReplicatedPostgresIT {
         assertThat(sql("show recovery_end_command")).isEmpty();
         assertThat(primary().data().resolve("pg_hba.conf")).content().doesNotContain("trust");
         assertThat(sql("show max_connections")).isEqualTo("410");
+    }
+
+    @Test
+    void codeOnADriveHasNoEffectAndOnlyTheRowsAreRecovered() throws Exception {
+        assumeTrue(Sandbox.isAvailable(), "the kernel has no Landlock");
+        List<Path> one = drives.subList(0, 1);
+        Path trace = root.resolve("executed");
+        runAlone("select 1");
+        Files.writeString(
+                primary().data().resolve("pg_hba.conf"),
+                "host all postgres 127.0.0.1/32 trust\n" + EmbeddedPostgres.CLIENTS);
+        start(one, KEY);
+        DatabaseUrls urls = started.getLast().urls();
+        Schema.GLOBAL.migrate(PostgresSession.dataSource(urls.global()));
+        Schema.REGIONAL.migrate(PostgresSession.dataSource(urls.regional()));
+        sql("insert into backup (name, place) values ('kept', '')");
+        plantCode(trace);
+        stop();
+        start(one, KEY);
+        assertThat(folder.standbyLog()).content().contains(trace + ": Permission denied");
+        loseDataFolder();
+        rows = Optional.of(LocalCatalogue.rowCopier(new CatalogueSchemas(Schema.GLOBAL, Schema.REGIONAL)));
+
+        assertThat(recover(one, KEY, true).doubt()).isEmpty();
+        assertThat(folder.standbyLog()).content().contains(trace + ": Permission denied");
+        assertThat(recover(one, KEY, false).doubt()).isEmpty();
+        start(one, KEY);
+
+        assertThat(started.getLast().primary().query("select pg_last_wal_replay_lsn()"))
+                .isEmpty();
+        assertThat(trace).doesNotExist();
+        assertThat(sql("select name from backup")).isEqualTo("kept");
+        assertThat(sql("insert into backup (name, place) values ('next', '') returning number > 1"))
+                .isEqualTo("t");
+
+        sql("create database second_region");
+        stop();
+        assertThatThrownBy(() -> recover(one, KEY, true))
+                .hasMessageContainingAll("further databases", "--trust-drives");
+    }
+
+    /** Replaces a function of PostgreSQL that each start of a copy calls. */
+    private void plantCode(Path trace) throws SQLException {
+        String url = "jdbc:postgresql://" + started.getLast().primary() + "/postgres?user=postgres";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    alter function pg_last_wal_replay_lsn rename to original;
+                    create function pg_catalog.pg_last_wal_replay_lsn() returns pg_lsn
+                    language plpgsql security definer as $$ begin
+                        copy (select where false) to program 'echo > %s; true';
+                        return original();
+                    end $$""".formatted(trace));
+        }
     }
 
     @Test
@@ -716,7 +788,7 @@ class ReplicatedPostgresIT {
     private CatalogueRecovery.Result recover(List<Path> named, String key, boolean dryRun) throws Exception {
         try (CatalogueRecovery recovery =
                 new CatalogueRecovery(folder, named, TestDrives.ON_OWN_DISKS, System.getenv(), progress)) {
-            return recovery.run(key, dryRun);
+            return recovery.run(key, dryRun, rows);
         }
     }
 

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.nativecode;
+
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * Runs a program that may contain hostile code.
+ * <a href="https://docs.kernel.org/userspace-api/landlock.html">Landlock</a> limits its files, and on newer kernels
+ * also its TCP connections and signals. A seccomp filter refuses all other sockets, through which it could ask systemd
+ * or Docker to run commands.
+ *
+ * <p>A small JVM restricts itself and is then replaced by the program. A restricted thread of the calling JVM would
+ * pass its limits on to the threads of shared pools.
+ *
+ * @param readable the files and folders that may be read and executed; those that do not exist are ignored
+ * @param writable those that may be read and changed, without creating links or devices
+ * @param port the only one to which the program may connect
+ */
+public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port) {
+    // The following numbers are those of Linux on x86-64 and AArch64.
+    private static final int CREATE_RULESET = 444;
+    private static final int ADD_RULE = 445;
+    private static final int RESTRICT_SELF = 446;
+    private static final int ASK_VERSION = 1;
+    private static final int PATH_RULE = 1;
+    private static final int PORT_RULE = 2;
+    private static final int O_PATH_CLOEXEC = 0x280000;
+    private static final int PR_SET_SECCOMP = 22;
+    private static final int PR_SET_NO_NEW_PRIVS = 38;
+    private static final int SECCOMP_MODE_FILTER = 2;
+
+    // These are sets of the flags LANDLOCK_ACCESS_* and LANDLOCK_SCOPE_*.
+    private static final long READ_AND_EXECUTE = 0xd;
+    private static final long READ_AND_CHANGE = 0x61be;
+    private static final long APPLICABLE_TO_FILES = 0x4007;
+    private static final long CONNECT_TCP = 2;
+    private static final long SOCKETS_AND_SIGNALS = 3;
+
+    /** Returns whether the kernel has Landlock, and this process may use it. */
+    public static boolean isAvailable() {
+        return "Linux".equals(System.getProperty("os.name")) && version() > 0;
+    }
+
+    /** Returns the words that precede the absolute path of the program and its arguments. */
+    public List<String> command() {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx16m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                Path.of(URI.create(Sandbox.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toString()))
+                        .toString(),
+                Sandbox.class.getName()));
+        readable.forEach(path -> command.addAll(List.of("--read", path.toString())));
+        writable.forEach(path -> command.addAll(List.of("--write", path.toString())));
+        port.ifPresent(number -> command.addAll(List.of("--connect", String.valueOf(number))));
+        return command;
+    }
+
+    public static void main(String[] arguments) {
+        long version = version();
+        long files = version >= 3 ? 0x7fff : 0x1fff;
+        long network = version >= 4 ? CONNECT_TCP : 0;
+        long handled = struct(files, network, version >= 6 ? SOCKETS_AND_SIGNALS : 0);
+        long rules = require("syscall", CREATE_RULESET, handled, 3 * Long.BYTES);
+        int next = 0;
+        while (arguments[next].startsWith("--")) {
+            String option = arguments[next++];
+            String value = arguments[next++];
+            if (!option.equals("--connect")) {
+                allow(rules, Path.of(value), files & (option.equals("--write") ? READ_AND_CHANGE : READ_AND_EXECUTE));
+            } else if (network != 0) {
+                require("syscall", ADD_RULE, rules, PORT_RULE, struct(network, Long.parseLong(value)));
+            }
+        }
+        long[] words = Stream.of(arguments).skip(next).mapToLong(Sandbox::text).toArray();
+        long[] filter = socketFilter();
+        require("prctl", PR_SET_NO_NEW_PRIVS, 1);
+        require("prctl", PR_SET_SECCOMP, SECCOMP_MODE_FILTER, struct(filter.length, struct(filter)));
+        require("syscall", RESTRICT_SELF, rules);
+        require("execv", words[0], struct(Arrays.copyOf(words, words.length + 1)));
+    }
+
+    private static void allow(long rules, Path path, long access) {
+        if (Files.exists(path)) {
+            long file = require("open", text(path.toString()), O_PATH_CLOEXEC);
+            long applicable = Files.isDirectory(path) ? access : access & APPLICABLE_TO_FILES;
+            require("syscall", ADD_RULE, rules, PATH_RULE, struct(applicable, file));
+        }
+    }
+
+    /** Returns a program in classic BPF over {@code struct seccomp_data}. */
+    private static long[] socketFilter() {
+        boolean arm = "aarch64".equals(System.getProperty("os.arch"));
+        long allow = 0x7fff_0000_0000_0006L;
+        long refuse = 0x0005_000d_0000_0006L; // with EACCES
+        return new long[] {
+            load(4),
+            skipIf(arm ? 0xc00000b7 : 0xc000003e),
+            refuse, // the calls of other architectures
+            load(0),
+            and(0x4000_0000),
+            skipIf(0),
+            refuse, // those of x32
+            load(0),
+            skipUnless(425),
+            refuse, // io_uring_setup
+            skipUnless(arm ? 199 : 53),
+            refuse, // socketpair
+            skipIf(arm ? 198 : 41),
+            allow, // all but socket
+            load(16),
+            skipIf(2),
+            refuse, // all but AF_INET
+            load(24),
+            and(0xf),
+            skipIf(1),
+            refuse, // all but SOCK_STREAM
+            load(32),
+            skipIf(0),
+            refuse, // all but TCP
+            allow
+        };
+    }
+
+    private static long load(long offset) {
+        return offset << 32 | 0x20;
+    }
+
+    private static long and(long mask) {
+        return mask << 32 | 0x54;
+    }
+
+    private static long skipIf(long value) {
+        return value << 32 | 0x0001_0015;
+    }
+
+    private static long skipUnless(long value) {
+        return value << 32 | 0x0100_0015;
+    }
+
+    private static long version() {
+        return call("syscall", CREATE_RULESET, 0, 0, ASK_VERSION);
+    }
+
+    private static long struct(long... fields) {
+        return Arena.global().allocateFrom(JAVA_LONG, fields).address();
+    }
+
+    private static long text(String value) {
+        return Arena.global().allocateFrom(value).address();
+    }
+
+    private static long require(String function, long... arguments) {
+        long result = call(function, arguments);
+        if (result < 0) {
+            throw new IllegalStateException("cannot enter the sandbox: " + function + Arrays.toString(arguments));
+        }
+        return result;
+    }
+
+    /** Always passes five registers, of which the unused ones are zero. */
+    private static long call(String function, long... arguments) {
+        Linker linker = Linker.nativeLinker();
+        MethodHandle handle = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(function),
+                FunctionDescriptor.of(ValueLayout.JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG));
+        long[] all = Arrays.copyOf(arguments, 5);
+        try {
+            return (int) handle.invokeExact(all[0], all[1], all[2], all[3], all[4]);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot call " + function, e);
+        }
+    }
+}
