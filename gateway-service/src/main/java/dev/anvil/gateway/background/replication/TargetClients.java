@@ -4,11 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.gateway.backend.outbound.OutboundHttpClient;
-import dev.anvil.model.io.LimitedInputStream;
+import dev.anvil.runtime.s3.S3DocumentLimit;
 import dev.anvil.runtime.tls.TrustedAuthorities;
-import java.io.InputStream;
 import java.time.Duration;
-import java.util.Optional;
 import org.apache.hc.client5.http.DnsResolver;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -16,17 +14,10 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.core.interceptor.Context;
-import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
-import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
-import software.amazon.awssdk.http.Abortable;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 
 /** S3 clients of other stores, which share their connections. Nothing is created before the first use. */
 final class TargetClients implements AutoCloseable {
@@ -67,7 +58,7 @@ final class TargetClients implements AutoCloseable {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 // The queue repeats failed versions.
                 .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())
-                        .addExecutionInterceptor(new DocumentLimit()))
+                        .addExecutionInterceptor(new S3DocumentLimit()))
                 .httpClient(http())
                 .build();
     }
@@ -92,36 +83,6 @@ final class TargetClients implements AutoCloseable {
     public synchronized void close() {
         if (http != null) {
             http.close();
-        }
-    }
-
-    /** The SDK parses documents in memory, whatever their size. Only the content of objects is streamed. */
-    private static final class DocumentLimit implements ExecutionInterceptor {
-        private static final int MAX_BYTES = 1 << 20;
-
-        /** A page has up to 1,000 keys, of 1,024 bytes before they are encoded. */
-        private static final int MAX_LISTING_BYTES = 8 << 20;
-
-        @Override
-        public Optional<InputStream> modifyHttpResponseContent(
-                Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
-            if (context.request() instanceof GetObjectRequest
-                    && context.httpResponse().isSuccessful()) {
-                return context.responseBody();
-            }
-            int limit = attributes
-                            .getAttribute(SdkExecutionAttribute.OPERATION_NAME)
-                            .startsWith("List")
-                    ? MAX_LISTING_BYTES
-                    : MAX_BYTES;
-            return context.responseBody()
-                    .map(body -> new LimitedInputStream(body, limit, () -> {
-                        // Closing the stream would read the rest.
-                        if (body instanceof Abortable connection) {
-                            connection.abort();
-                        }
-                        return SdkClientException.create("the answer of the store is longer than " + limit + " bytes");
-                    }));
         }
     }
 }

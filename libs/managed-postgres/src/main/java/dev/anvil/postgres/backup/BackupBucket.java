@@ -1,6 +1,8 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.crypto.Hashes;
+import dev.anvil.runtime.s3.S3DocumentLimit;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.ByteArrayInputStream;
@@ -19,11 +21,13 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /** Backups in a bucket of another S3 store. Each request transfers one piece from memory, so it can be repeated. */
 final class BackupBucket implements BackupPlace {
@@ -33,6 +37,8 @@ final class BackupBucket implements BackupPlace {
     /** S3 allows 10,000. The rest is a reserve for a wrong estimate. */
     private static final int PLANNED_PARTS = 8_000;
 
+    private static final int MAX_PAGES = 100;
+    private static final int MAX_BACKUPS = 100_000;
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(30);
 
     private final String address;
@@ -56,7 +62,8 @@ final class BackupBucket implements BackupPlace {
                         required(variables, "ANVIL_BACKUP_SECRET_KEY"))))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .overrideConfiguration(client -> client.apiCallTimeout(REQUEST_TIMEOUT))
+                .overrideConfiguration(
+                        client -> client.apiCallTimeout(REQUEST_TIMEOUT).addExecutionInterceptor(new S3DocumentLimit()))
                 .httpClientBuilder(Apache5HttpClient.builder().tlsTrustManagersProvider(authorities::trustManagers))
                 .build();
     }
@@ -76,11 +83,16 @@ final class BackupBucket implements BackupPlace {
     @Override
     public Map<BackupName, Long> list() {
         Map<BackupName, Long> sizes = new HashMap<>();
-        s3.listObjectsV2Paginator(
-                        request -> request.bucket(bucket).prefix(prefix).delimiter("/"))
-                .contents()
-                .forEach(object -> BackupName.ofFile(object.key().substring(prefix.length()))
-                        .ifPresent(name -> sizes.put(name, object.size())));
+        int pages = 0;
+        for (ListObjectsV2Response page : s3.listObjectsV2Paginator(
+                request -> request.bucket(bucket).prefix(prefix).delimiter("/"))) {
+            if (++pages > MAX_PAGES || sizes.size() > MAX_BACKUPS) {
+                throw new CommandFailure(address + " lists too many objects: give the backups a folder of their own");
+            }
+            page.contents()
+                    .forEach(object -> BackupName.ofFile(object.key().substring(prefix.length()))
+                            .ifPresent(name -> sizes.put(name, object.size())));
+        }
         return sizes;
     }
 
@@ -130,7 +142,16 @@ final class BackupBucket implements BackupPlace {
             return s3.getObject(
                     request ->
                             request.bucket(bucket).key(key).range("bytes=" + first + "-" + (first + PIECE_BYTES - 1)),
-                    (_, body) -> body.readNBytes(PIECE_BYTES));
+                    (_, body) -> {
+                        byte[] piece = body.readNBytes(PIECE_BYTES);
+                        if (body.read() >= 0) {
+                            // Closing the stream would read the rest.
+                            body.abort();
+                            throw SdkClientException.create(
+                                    "the answer of the store is longer than the requested range");
+                        }
+                        return piece;
+                    });
         });
     }
 
