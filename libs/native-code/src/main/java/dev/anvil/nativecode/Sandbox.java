@@ -138,7 +138,9 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
             skipIf(1),
             refuse, // all but SOCK_STREAM
             load(32),
-            skipIf(0),
+            skipUnless(0),
+            allow, // the default protocol
+            skipIf(6),
             refuse, // all but TCP
             allow
         };
