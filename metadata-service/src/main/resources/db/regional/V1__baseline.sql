@@ -27,7 +27,10 @@ create table catalogue (
     seen_epoch bigint,
     halted_at timestamptz,
     -- A part of every cursor. It changes when the catalogue is restored.
-    cursor_salt bigint not null default 0
+    cursor_salt bigint not null default 0,
+    -- Encrypts all entity tags and checksums in this database, and is itself encrypted with the key that has this id.
+    digest_key bytea,
+    digest_key_id text
 );
 insert into catalogue default values;
 

@@ -31,6 +31,7 @@ import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
 import dev.anvil.metadata.object.ObjectVersionUpdater;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
@@ -59,6 +60,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The catalogue of a region on a separate database, with short methods for common test steps. */
 public final class RegionalCatalogue implements AutoCloseable {
+    public static final DigestCipher DIGESTS = new DigestCipher(new byte[32]);
+
     public static final int CONNECTIONS = 24;
     public static final ShardAgeSettings RULES =
             new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30));
@@ -99,16 +102,16 @@ public final class RegionalCatalogue implements AutoCloseable {
         database = new RegionalDatabase(jdbc, pool.transactions());
         BlobSqlParameters parameters = new BlobSqlParameters(rules);
         buckets = new RegionalBucketRows(database, rules, WITHOUT_HISTORY);
-        commits = new ObjectVersionCommitter(database, parameters);
-        lookups = new ObjectVersionFinder(database);
-        deletions = new ObjectVersionDeleter(database, parameters, InstantSource.system());
-        updates = new ObjectVersionUpdater(database);
-        listings = new GatewayListings(new ObjectLister(database));
-        uploads = new MultipartUploadStore(database, parameters, InstantSource.system());
-        completions = new MultipartUploadCompleter(database, parameters);
+        commits = new ObjectVersionCommitter(database, DIGESTS, parameters);
+        lookups = new ObjectVersionFinder(database, DIGESTS);
+        deletions = new ObjectVersionDeleter(database, DIGESTS, parameters, InstantSource.system());
+        updates = new ObjectVersionUpdater(database, DIGESTS);
+        listings = new GatewayListings(new ObjectLister(database, DIGESTS));
+        uploads = new MultipartUploadStore(database, DIGESTS, parameters, InstantSource.system());
+        completions = new MultipartUploadCompleter(database, DIGESTS, parameters);
         blobs = new BlobPlacementStore(database, rules);
         usage = new RegionalUsageStore(database);
-        feeds = new FeedStore(database);
+        feeds = new FeedStore(database, DIGESTS);
         expiry = new HistoryExpiry(database, WITHOUT_HISTORY, rules);
     }
 

@@ -8,6 +8,7 @@ import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.BucketId;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -42,6 +43,7 @@ public final class FeedStore {
 
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
+    private final DigestCipher digests;
     private final RegionalDatabase database;
     private final FeedPoller poller;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS, true);
@@ -49,7 +51,8 @@ public final class FeedStore {
             .limit(QUEUES)
             .toList();
 
-    public FeedStore(RegionalDatabase database) {
+    public FeedStore(RegionalDatabase database, DigestCipher digests) {
+        this.digests = digests;
         this.database = database;
         this.poller = new FeedPoller(database);
     }
@@ -151,7 +154,7 @@ public final class FeedStore {
                         .params(bucket.value(), position)
                         .param(stamp)
                         .params(prefix, Math.clamp(limit, 1, Feeds.MAX_EVENTS), backwards)
-                        .query((ResultSetExtractor<EventPage>) FeedStore::pageOf));
+                        .query((ResultSetExtractor<EventPage>) this::pageOf));
     }
 
     private <T> T statement(BucketId bucket, Function<JdbcClient, T> work) {
@@ -175,7 +178,7 @@ public final class FeedStore {
         }
     }
 
-    private static EventPage pageOf(ResultSet rows) throws SQLException {
+    private EventPage pageOf(ResultSet rows) throws SQLException {
         List<Event> events = new ArrayList<>();
         while (rows.next() && rows.getString("type") != null) {
             events.add(event(rows));
@@ -198,7 +201,7 @@ public final class FeedStore {
     }
 
     /** Reads the columns of a {@link #cursor} and the attributes of an {@code object_event}. */
-    public static Event event(ResultSet row) throws SQLException {
+    public Event event(ResultSet row) throws SQLException {
         Event.Builder event = Event.newBuilder()
                 .setCursor(cursor(row).toString())
                 .setType(Event.Type.valueOf(row.getString("type")))
@@ -213,11 +216,11 @@ public final class FeedStore {
         return event.build();
     }
 
-    private static Event.Version version(ResultSet row, String id, String size, String etag) throws SQLException {
+    private Event.Version version(ResultSet row, String id, String size, String etag) throws SQLException {
         return Event.Version.newBuilder()
                 .setId(MessageColumns.versionId(row, id))
                 .setSize(row.getLong(size))
-                .setEtag(row.getString(etag))
+                .setEtag(digests.decryptTag(row.getString(etag)))
                 .build();
     }
 }

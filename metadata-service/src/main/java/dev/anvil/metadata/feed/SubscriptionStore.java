@@ -76,7 +76,7 @@ public final class SubscriptionStore {
     private EventDelivery delivery(Leased leased) {
         EventDelivery delivery = leased.withoutEvents();
         List<Event> events = database.list(
-                (row, _) -> FeedStore.event(row),
+                (row, _) -> feeds.event(row),
                 """
                 select position as feed_position, stamp_at(bucket_id, position) as stamp, (event).*
                 from refused_event join feed_event using (bucket_id, position)
@@ -146,8 +146,7 @@ public final class SubscriptionStore {
         List<RefusedEvent> refusals = new ArrayList<>();
         for (Iterator<UUID> buckets = bucketsWithRefusals(target, bucket).iterator();
                 buckets.hasNext() && refusals.size() < limit; ) {
-            refusals.addAll(database.list(
-                    SubscriptionStore::refusedEvent, """
+            refusals.addAll(database.list(this::refusedEvent, """
                     select name, reason, position as feed_position, stamp_at(bucket_id, position) as stamp, (event).*
                     from refused_event join feed_event using (bucket_id, position) join bucket using (bucket_id)
                     where bucket_id = ? and target = ? and not resend order by position desc limit ?""", buckets.next(), target, limit - refusals.size()));
@@ -155,8 +154,8 @@ public final class SubscriptionStore {
         return refusals;
     }
 
-    private static RefusedEvent refusedEvent(ResultSet row, int index) throws SQLException {
-        Event event = FeedStore.event(row);
+    private RefusedEvent refusedEvent(ResultSet row, int index) throws SQLException {
+        Event event = feeds.event(row);
         return RefusedEvent.newBuilder()
                 .setBucket(row.getString("name"))
                 .setKey(event.getKey())

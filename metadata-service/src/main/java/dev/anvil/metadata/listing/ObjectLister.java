@@ -16,6 +16,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -33,9 +34,11 @@ public final class ObjectLister {
     /** The number of delete markers after which a page ends early. */
     static final int MAX_SKIPPED_MARKERS = 20_000;
 
+    private final DigestCipher digests;
     private final RegionalDatabase database;
 
-    public ObjectLister(RegionalDatabase database) {
+    public ObjectLister(RegionalDatabase database, DigestCipher digests) {
+        this.digests = digests;
         this.database = database;
     }
 
@@ -49,9 +52,15 @@ public final class ObjectLister {
             return Optional.empty();
         }
         return database.statement(jdbc -> jdbc.sql("select pack_objects(?, ?, ?, ?, ?)")
-                .params(query.bucket().value(), query.prefix(), query.delimiter(), query.after(), query.limit() + 1)
-                .query(byte[].class)
-                .optional());
+                        .params(
+                                query.bucket().value(),
+                                query.prefix(),
+                                query.delimiter(),
+                                query.after(),
+                                query.limit() + 1)
+                        .query(byte[].class)
+                        .optional())
+                .map(packed -> PackedListingParser.replaceTags(packed, tag -> digests.decryptTag(tag)));
     }
 
     public ObjectPage objects(ListQuery query) {
@@ -114,15 +123,15 @@ public final class ObjectLister {
                 }));
     }
 
-    private static ObjectSummary summary(ResultSet row, boolean latest, boolean deleteMarker) throws SQLException {
-        List<StoredChecksum> checksums = ObjectMetadataJsonCodec.checksums(row.getString("checksums"));
+    private ObjectSummary summary(ResultSet row, boolean latest, boolean deleteMarker) throws SQLException {
+        List<StoredChecksum> checksums = ObjectMetadataJsonCodec.checksums(digests, row.getString("checksums"));
         return new ObjectSummary(
                 new ObjectKey(row.getString("key")),
                 version(row),
                 latest,
                 deleteMarker,
                 row.getLong("size"),
-                deleteMarker ? null : new ETag(row.getString("etag")),
+                deleteMarker ? null : new ETag(digests.decryptTag(row.getString("etag"))),
                 row.getObject("modified", OffsetDateTime.class).toInstant(),
                 row.getString("storage_class"),
                 checksums.stream().map(stored -> stored.checksum().algorithm()).toList(),

@@ -18,6 +18,7 @@ import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.metadata.object.CommitId;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
 import dev.anvil.metadata.object.PutRecords;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Author;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
@@ -40,10 +41,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 @RegionalComponent
 public final class MultipartUploadCompleter {
+    private final DigestCipher digests;
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
 
-    public MultipartUploadCompleter(RegionalDatabase database, BlobSqlParameters blobs) {
+    public MultipartUploadCompleter(RegionalDatabase database, DigestCipher digests, BlobSqlParameters blobs) {
+        this.digests = digests;
         this.database = database;
         this.blobs = blobs;
     }
@@ -74,11 +77,11 @@ public final class MultipartUploadCompleter {
         }
         UploadRef ref = completion.upload();
         WritePreconditions conditions = completion.preconditions().or(conditionsOf(jdbc, ref));
-        SqlRecord put = PutRecords.ofVersion(ref.bucket(), ref.key(), id, conditions)
+        SqlRecord put = PutRecords.ofVersion(digests, ref.bucket(), ref.key(), id, conditions)
                 .with("author", Author.idOf(completion.author()))
                 .with("size", size)
-                .with("etag", etag.value())
-                .with("checksums", ObjectMetadataJsonCodec.ofChecksums(checksums));
+                .with("etag", digests.encryptTag(etag.value()))
+                .with("checksums", ObjectMetadataJsonCodec.ofChecksums(digests, checksums));
         return jdbc.sql("""
                         select * from complete_upload(
                             :put::put, :upload, :parts,
@@ -122,7 +125,7 @@ public final class MultipartUploadCompleter {
                 .toList();
     }
 
-    private static LockedUpload lock(JdbcClient jdbc, UploadRef upload) {
+    private LockedUpload lock(JdbcClient jdbc, UploadRef upload) {
         return jdbc.sql("select * from begin_completion(?, ?, ?)")
                 .params(
                         upload.bucket().value(),
@@ -140,7 +143,7 @@ public final class MultipartUploadCompleter {
                 .single();
     }
 
-    private static Optional<CommittedVersion> previousResult(ResultSet row) throws SQLException {
+    private Optional<CommittedVersion> previousResult(ResultSet row) throws SQLException {
         OffsetDateTime completed = row.getObject("completed", OffsetDateTime.class);
         if (completed == null) {
             return Optional.empty();
@@ -148,22 +151,22 @@ public final class MultipartUploadCompleter {
         return Optional.of(new CommittedVersion(
                 VersionUuidConverter.ofUuid(row.getObject("completed_version_id", UUID.class)),
                 completed.toInstant(),
-                new ETag(row.getString("completed_etag")),
+                new ETag(digests.decryptTag(row.getString("completed_etag"))),
                 row.getLong("completed_size"),
                 row.getBoolean("versioned"),
-                ObjectMetadataJsonCodec.checksums(row.getString("completed_checksums"))));
+                ObjectMetadataJsonCodec.checksums(digests, row.getString("completed_checksums"))));
     }
 
     /** Returns the conditions with which the upload was created. */
-    private static WritePreconditions conditionsOf(JdbcClient jdbc, UploadRef upload) {
+    private WritePreconditions conditionsOf(JdbcClient jdbc, UploadRef upload) {
         return jdbc.sql(
                         "select if_match, if_none_match, if_unmodified_since from upload where bucket_id = ? and upload_id = ?")
                 .params(upload.bucket().value(), upload.id().value())
                 .query((row, _) -> {
                     OffsetDateTime since = row.getObject("if_unmodified_since", OffsetDateTime.class);
                     return new WritePreconditions(
-                            row.getString("if_match"),
-                            row.getString("if_none_match"),
+                            digests.decryptTag(row.getString("if_match")),
+                            digests.decryptTag(row.getString("if_none_match")),
                             null,
                             since == null ? null : since.toInstant(),
                             null);
@@ -171,12 +174,16 @@ public final class MultipartUploadCompleter {
                 .single();
     }
 
-    private static Map<Integer, Part> parts(JdbcClient jdbc, UploadRef upload) {
+    private Map<Integer, Part> parts(JdbcClient jdbc, UploadRef upload) {
         Map<Integer, Part> parts = new HashMap<>();
-        jdbc.sql("""
+        jdbc
+                .sql("""
             select part_number, size, etag, modified, checksums from upload_part
             where bucket_id = ? and upload_id = ?\
-            """).params(upload.bucket().value(), upload.id().value()).query(UploadRowMapper::part).stream()
+            """)
+                .params(upload.bucket().value(), upload.id().value())
+                .query((row, _) -> UploadRowMapper.part(digests, row))
+                .stream()
                 .forEach(part -> parts.put(part.number(), part));
         return parts;
     }

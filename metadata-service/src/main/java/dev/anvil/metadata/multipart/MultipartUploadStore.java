@@ -23,6 +23,7 @@ import dev.anvil.metadata.listing.ListingRowKind;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
 import dev.anvil.metadata.object.ProtectionJsonCodec;
 import dev.anvil.metadata.object.PutRecords;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Checksum;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Instant;
@@ -38,11 +39,14 @@ public final class MultipartUploadStore {
     private static final String COMMIT_PART =
             "select * from commit_part(:put::put, :upload, :part, :commitAge::interval, :reclaimDelay::interval)";
 
+    private final DigestCipher digests;
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
     private final InstantSource clock;
 
-    public MultipartUploadStore(RegionalDatabase database, BlobSqlParameters blobs, InstantSource clock) {
+    public MultipartUploadStore(
+            RegionalDatabase database, DigestCipher digests, BlobSqlParameters blobs, InstantSource clock) {
+        this.digests = digests;
         this.database = database;
         this.blobs = blobs;
         this.clock = clock;
@@ -61,10 +65,10 @@ public final class MultipartUploadStore {
                 newUpload.fullObjectChecksum());
     }
 
-    private static Instant insert(JdbcClient jdbc, UploadId id, NewUpload newUpload) {
+    private Instant insert(JdbcClient jdbc, UploadId id, NewUpload newUpload) {
         Checksum.Algorithm algorithm = newUpload.checksumAlgorithm();
         SqlRecord upload = PutRecords.ofKey(newUpload.bucket(), newUpload.key())
-                .with("conditions", PutRecords.conditions(newUpload.preconditions()))
+                .with("conditions", PutRecords.conditions(digests, newUpload.preconditions()))
                 .with(
                         "initiated_by",
                         newUpload.initiatedBy() == null
@@ -105,7 +109,7 @@ public final class MultipartUploadStore {
         UncommittedContent content = commit.content();
         BlobSqlParameters.requireDurable(content.blob());
         UploadRef upload = commit.upload();
-        SqlRecord put = PutRecords.withContent(PutRecords.ofKey(upload.bucket(), upload.key()), content);
+        SqlRecord put = PutRecords.withContent(digests, PutRecords.ofKey(upload.bucket(), upload.key()), content);
         return database.changePartOfKey(
                 new ChangedKey(upload.bucket(), upload.key()),
                 () -> database.statement(jdbc -> jdbc.sql(COMMIT_PART)
@@ -126,10 +130,15 @@ public final class MultipartUploadStore {
         PageLimit.require(limit);
         Upload found = lookUp(upload);
         List<Part> parts = database.list(
-                UploadRowMapper::part, """
+                (row, _) -> UploadRowMapper.part(digests, row),
+                """
                                 select part_number, size, etag, modified, checksums from upload_part
                                 where bucket_id = ? and upload_id = ? and part_number > ?
-                                order by part_number limit ?""", upload.bucket().value(), upload.id().value(), after, limit + 1);
+                                order by part_number limit ?""",
+                upload.bucket().value(),
+                upload.id().value(),
+                after,
+                limit + 1);
         return new PartPage(found, parts.subList(0, Math.min(parts.size(), limit)), parts.size() > limit);
     }
 

@@ -4,6 +4,7 @@ import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadId;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
@@ -40,12 +41,12 @@ final class UploadRowMapper {
                 row.getBoolean("checksum_full_object"));
     }
 
-    static Part part(ResultSet row, int index) throws SQLException {
+    static Part part(DigestCipher digests, ResultSet row) throws SQLException {
         return new Part(
                 row.getInt("part_number"),
                 row.getLong("size"),
-                new ETag(row.getString("etag")),
+                new ETag(digests.decryptTag(row.getString("etag"))),
                 row.getObject("modified", OffsetDateTime.class).toInstant(),
-                ObjectMetadataJsonCodec.checksums(row.getString("checksums")));
+                ObjectMetadataJsonCodec.checksums(digests, row.getString("checksums")));
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.metadata.object;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Checksum;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -87,15 +88,12 @@ public final class ObjectMetadataJsonCodec {
     }
 
     /** Returns null if there are no checksums. */
-    public static @Nullable String ofChecksums(List<StoredChecksum> checksums) {
+    public static @Nullable String ofChecksums(DigestCipher digests, List<StoredChecksum> checksums) {
         return array(checksums.isEmpty(), array -> {
             for (StoredChecksum stored : checksums) {
                 ObjectNode node = array.addObject()
                         .put("algorithm", stored.checksum().algorithm().name())
-                        .put(
-                                "value",
-                                Base64.getEncoder()
-                                        .encodeToString(stored.checksum().bytes()));
+                        .put("value", Base64.getEncoder().encodeToString(digests.encrypt(stored.checksum())));
                 if (stored.composite()) {
                     node.put("parts", stored.parts());
                 }
@@ -103,12 +101,12 @@ public final class ObjectMetadataJsonCodec {
         });
     }
 
-    public static List<StoredChecksum> checksums(@Nullable String json) {
+    public static List<StoredChecksum> checksums(DigestCipher digests, @Nullable String json) {
         List<StoredChecksum> checksums = new ArrayList<>();
         elements(
                 json,
                 node -> checksums.add(new StoredChecksum(
-                        new Checksum(
+                        digests.decrypt(
                                 Checksum.Algorithm.valueOf(text(node, "algorithm")),
                                 Base64.getDecoder().decode(text(node, "value"))),
                         node.has("parts"),

@@ -6,6 +6,7 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Lists the parts that an object version was uploaded in. */
 @RegionalComponent
 public final class ObjectPartLister {
+    private final DigestCipher digests;
     private final RegionalDatabase database;
 
-    public ObjectPartLister(RegionalDatabase database) {
+    public ObjectPartLister(RegionalDatabase database, DigestCipher digests) {
+        this.digests = digests;
         this.database = database;
     }
 
@@ -33,7 +36,7 @@ public final class ObjectPartLister {
                 .query((row, _) -> new ObjectPart(
                         row.getInt("part_number"),
                         row.getLong("size"),
-                        ObjectMetadataJsonCodec.checksums(row.getString("checksums"))))
+                        ObjectMetadataJsonCodec.checksums(digests, row.getString("checksums"))))
                 .list());
         return new ObjectPartPage(found.subList(0, Math.min(found.size(), limit)), found.size() > limit);
     }

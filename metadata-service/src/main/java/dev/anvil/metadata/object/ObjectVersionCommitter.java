@@ -16,6 +16,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Author;
 import dev.anvil.model.ETag;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -37,18 +38,20 @@ public final class ObjectVersionCommitter {
                 (stored).checksums
             from copy_object(:source::copy_source, :put::put, :commitAge::interval, :reclaimDelay::interval)""";
 
+    private final DigestCipher digests;
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
     private final WriteBatcher<ObjectCommit, CommittedVersion> commits;
 
-    public ObjectVersionCommitter(RegionalDatabase database, BlobSqlParameters blobs) {
+    public ObjectVersionCommitter(RegionalDatabase database, DigestCipher digests, BlobSqlParameters blobs) {
+        this.digests = digests;
         this.database = database;
         this.blobs = blobs;
         this.commits = new WriteBatcher<>(
                 database,
                 COMMIT,
                 commit -> new ChangedKey(commit.bucket(), commit.key()),
-                ObjectVersionCommitter::put,
+                this::put,
                 blobs.ageLimits(),
                 (row, commit) -> {
                     UncommittedContent content = commit.content();
@@ -68,10 +71,10 @@ public final class ObjectVersionCommitter {
         return commits;
     }
 
-    private static SqlRecord put(ObjectCommit commit) {
+    private SqlRecord put(ObjectCommit commit) {
         CommitId id = CommitId.of(commit.version());
-        SqlRecord put = PutRecords.ofVersion(commit.bucket(), commit.key(), id, commit.preconditions());
-        return PutRecords.withContent(put, commit.content())
+        SqlRecord put = PutRecords.ofVersion(digests, commit.bucket(), commit.key(), id, commit.preconditions());
+        return PutRecords.withContent(digests, put, commit.content())
                 .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
                 .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))
                 .with("extras", ProtectionJsonCodec.toJson(commit))
@@ -84,7 +87,7 @@ public final class ObjectVersionCommitter {
      */
     public CommittedVersion copy(ObjectCopyCommit copy) {
         CommitId id = read(copy.version(), CommitId::of);
-        SqlRecord put = PutRecords.ofVersion(copy.bucket(), copy.key(), id, copy.preconditions())
+        SqlRecord put = PutRecords.ofVersion(digests, copy.bucket(), copy.key(), id, copy.preconditions())
                 .with("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
         ObjectAttributes attributes = Objects.requireNonNullElse(copy.attributes(), ObjectAttributes.NONE);
         put.with("attributes", ObjectMetadataJsonCodec.of(attributes))
@@ -100,14 +103,14 @@ public final class ObjectVersionCommitter {
                             RefusalReason.throwUnlessOk(row.getString("outcome"));
                             return committed(
                                     row,
-                                    new ETag(row.getString("etag")),
+                                    new ETag(digests.decryptTag(row.getString("etag"))),
                                     row.getLong("size"),
-                                    ObjectMetadataJsonCodec.checksums(row.getString("checksums")));
+                                    ObjectMetadataJsonCodec.checksums(digests, row.getString("checksums")));
                         })
                         .single()));
     }
 
-    private static SqlRecord source(ObjectCopyCommit copy) {
+    private SqlRecord source(ObjectCopyCommit copy) {
         WritePreconditions conditions = copy.sourcePreconditions();
         return new SqlRecord(SqlRecord.Type.COPY_SOURCE)
                 .with("bucket_id", copy.sourceBucket().value())
@@ -118,7 +121,8 @@ public final class ObjectVersionCommitter {
                         copy.sourceVersion() == null ? null : VersionUuidConverter.toUuid(copy.sourceVersion()))
                 .with(
                         "conditions",
-                        PutRecords.conditions(conditions).with("if_modified_since", conditions.ifModifiedSince()))
+                        PutRecords.conditions(digests, conditions)
+                                .with("if_modified_since", conditions.ifModifiedSince()))
                 .with("keeps_attributes", copy.attributes() == null)
                 .with("keeps_tags", copy.tags() == null);
     }

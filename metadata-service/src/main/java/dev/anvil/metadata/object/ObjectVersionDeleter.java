@@ -11,6 +11,7 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.VersionId;
@@ -45,10 +46,13 @@ public final class ObjectVersionDeleter {
 
     private record Deletion(BucketId bucket, DeletionRequest request) {}
 
+    private final DigestCipher digests;
     private final InstantSource clock;
     private final WriteBatcher<Deletion, DeletionSucceeded> deletions;
 
-    public ObjectVersionDeleter(RegionalDatabase database, BlobSqlParameters blobs, InstantSource clock) {
+    public ObjectVersionDeleter(
+            RegionalDatabase database, DigestCipher digests, BlobSqlParameters blobs, InstantSource clock) {
+        this.digests = digests;
         this.clock = clock;
         this.deletions = new WriteBatcher<>(
                 database,
@@ -72,7 +76,7 @@ public final class ObjectVersionDeleter {
                 .with("key", request.key().value())
                 .with("version_id", request.version() == null ? null : VersionUuidConverter.toUuid(request.version()))
                 .with("bypass_governance", request.bypassGovernance())
-                .with("if_match", request.preconditions().ifMatch())
+                .with("if_match", digests.encryptTag(request.preconditions().ifMatch()))
                 .with("if_unmodified_since", request.preconditions().ifUnmodifiedSince())
                 .with("if_size", request.preconditions().ifSize())
                 .with("marker_id", VersionUuidConverter.toUuid(marker))

@@ -9,6 +9,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
@@ -85,11 +86,13 @@ public final class ObjectVersionFinder {
     /** @param valid false if the statement cannot answer for this bucket */
     record Answer(boolean valid, @Nullable ResolvedVersion version) {}
 
+    private final DigestCipher digests;
     private final RegionalDatabase database;
     private final RequestBatcher<LookupRequest, Answer> currentVersions =
             new RequestBatcher<>(MAX_BATCH_SIZE, this::findCurrent);
 
-    public ObjectVersionFinder(RegionalDatabase database) {
+    public ObjectVersionFinder(RegionalDatabase database, DigestCipher digests) {
+        this.digests = digests;
         this.database = database;
     }
 
@@ -172,7 +175,7 @@ public final class ObjectVersionFinder {
         }));
     }
 
-    private static ResolvedVersion resolvedVersion(ObjectKey key, ResultSet row) throws SQLException {
+    private ResolvedVersion resolvedVersion(ObjectKey key, ResultSet row) throws SQLException {
         VersionId version = VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class));
         boolean latest = row.getBoolean("latest");
         Instant modified = row.getObject("modified", OffsetDateTime.class).toInstant();
@@ -185,9 +188,9 @@ public final class ObjectVersionFinder {
                 version,
                 latest,
                 row.getLong("size"),
-                new ETag(row.getString("etag")),
+                new ETag(digests.decryptTag(row.getString("etag"))),
                 modified,
-                ObjectMetadataJsonCodec.checksums(row.getString("checksums")),
+                ObjectMetadataJsonCodec.checksums(digests, row.getString("checksums")),
                 ObjectMetadataJsonCodec.attributes(
                         row.getString("attributes"), row.getString("tags"), row.getString("extras")),
                 selected.blobs(),

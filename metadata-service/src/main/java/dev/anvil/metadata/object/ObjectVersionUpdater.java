@@ -10,6 +10,7 @@ import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.secret.DigestCipher;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
@@ -28,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 @RegionalComponent
 public final class ObjectVersionUpdater {
+    private final DigestCipher digests;
     private final RegionalDatabase database;
 
-    public ObjectVersionUpdater(RegionalDatabase database) {
+    public ObjectVersionUpdater(RegionalDatabase database, DigestCipher digests) {
+        this.digests = digests;
         this.database = database;
     }
 
@@ -124,7 +127,7 @@ public final class ObjectVersionUpdater {
         parameters.put("bypass", bypass);
     }
 
-    private static Map<String, @Nullable Object> parameters(
+    private Map<String, @Nullable Object> parameters(
             BucketId bucket,
             ObjectKey key,
             @Nullable VersionId version,
@@ -134,7 +137,9 @@ public final class ObjectVersionUpdater {
         parameters.put("bucket", bucket.value());
         parameters.put("key", key.value());
         parameters.put("version", version == null ? null : VersionUuidConverter.toUuid(version));
-        parameters.put("etag", content == null ? null : content.etag().value());
+        parameters.put(
+                "etag",
+                content == null ? null : digests.encryptTag(content.etag().value()));
         parameters.put("modified", content == null ? null : content.modified().atOffset(ZoneOffset.UTC));
         parameters.put("author", Author.idOf(author));
         return parameters;

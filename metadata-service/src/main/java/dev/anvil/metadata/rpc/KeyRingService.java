@@ -11,12 +11,14 @@ import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.identity.AccessKeyStore;
+import dev.anvil.metadata.secret.DigestKey;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.metadata.v1.KeyRingGrpc.KeyRingImplBase;
 import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.grpc.server.service.GrpcService;
@@ -28,6 +30,7 @@ final class KeyRingService extends KeyRingImplBase {
     private final AccessKeyStore keys;
     private final GatewaySettingStore settings;
     private final EncryptionKeyCheck check;
+    private final Optional<DigestKey> digestKey;
     private final AuditLog audit;
 
     KeyRingService(
@@ -35,11 +38,13 @@ final class KeyRingService extends KeyRingImplBase {
             AccessKeyStore keys,
             GatewaySettingStore settings,
             EncryptionKeyCheck check,
+            Optional<DigestKey> digestKey,
             AuditLog audit) {
         this.encryptor = encryptor;
         this.keys = keys;
         this.settings = settings;
         this.check = check;
+        this.digestKey = digestKey;
         this.audit = audit;
     }
 
@@ -65,6 +70,7 @@ final class KeyRingService extends KeyRingImplBase {
     public void rotateKeys(RotateKeysRequest request, StreamObserver<RotateKeysResponse> observer) {
         respond(observer, () -> {
             long changed = keys.reencrypt() + settings.reencrypt();
+            digestKey.ifPresent(DigestKey::reencrypt);
             check.reencrypt(encryptor);
             audit.addEntry("keys.rotate", encryptor.keyId(), changed + " secrets re-encrypted");
             return RotateKeysResponse.newBuilder()

@@ -1,23 +1,37 @@
 package dev.anvil.metadata.secret;
 
-import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.Regional;
 import dev.anvil.runtime.credential.LiveSecrets;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnGlobalDatabase
 @EnableConfigurationProperties(SecretSettings.class)
 class SecretConfiguration {
     /** Verifies the key before the bean is available to others. */
     @Bean
     SecretEncryptor secretEncryptor(
-            SecretSettings settings, ObjectProvider<LiveSecrets> secrets, EncryptionKeyCheck check) {
+            SecretSettings settings, ObjectProvider<LiveSecrets> secrets, Optional<EncryptionKeyCheck> check) {
         SecretEncryptor encryptor = settings.encryptor();
         secrets.ifAvailable(live -> live.watchEncryptionKeys(encryptor::set));
-        check.verify(encryptor);
+        check.ifPresent(global -> global.verify(encryptor));
         return encryptor;
+    }
+
+    @Bean
+    @ConditionalOnRegionalDatabase
+    DigestKey digestKey(@Regional JdbcClient jdbc, SecretEncryptor encryptor) {
+        return new DigestKey(jdbc, encryptor);
+    }
+
+    @Bean
+    @ConditionalOnRegionalDatabase
+    DigestCipher digestCipher(DigestKey key) {
+        return key.openCipher();
     }
 }

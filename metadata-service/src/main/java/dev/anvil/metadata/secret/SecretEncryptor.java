@@ -18,7 +18,7 @@ public final class SecretEncryptor {
     private volatile SequencedMap<String, byte[]> keys = new LinkedHashMap<>();
 
     /** Encrypts with the first key, and decrypts with any of them. */
-    SecretEncryptor(byte[] first, List<byte[]> others) {
+    public SecretEncryptor(byte[] first, List<byte[]> others) {
         set(Stream.concat(Stream.of(first), others.stream()).toList());
     }
 

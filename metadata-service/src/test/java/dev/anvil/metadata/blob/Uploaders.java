@@ -120,7 +120,7 @@ final class Uploaders {
 
     private void send(UploadCompletion completion) {
         CommittedVersion answer = new MultipartUploadCompleter(
-                        state.catalogue().database, new BlobSqlParameters(state.rules()))
+                        state.catalogue().database, RegionalCatalogue.DIGESTS, new BlobSqlParameters(state.rules()))
                 .complete(completion);
         CommittedVersion before = answers.putIfAbsent(completion.upload(), answer);
         assertThat(answer).isEqualTo(before == null ? answer : before);
@@ -132,7 +132,10 @@ final class Uploaders {
 
     private MultipartUploadStore uploads() {
         return new MultipartUploadStore(
-                state.catalogue().database, new BlobSqlParameters(state.rules()), InstantSource.system());
+                state.catalogue().database,
+                RegionalCatalogue.DIGESTS,
+                new BlobSqlParameters(state.rules()),
+                InstantSource.system());
     }
 
     private Optional<UploadRef> any() {

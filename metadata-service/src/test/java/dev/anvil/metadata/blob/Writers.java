@@ -31,7 +31,9 @@ final class Writers {
                 blob,
                 () -> SimulationState.allowRefusal(
                         () -> new ObjectVersionCommitter(
-                                        state.catalogue().database, new BlobSqlParameters(state.rules()))
+                                        state.catalogue().database,
+                                        RegionalCatalogue.DIGESTS,
+                                        new BlobSqlParameters(state.rules()))
                                 .commit(commit),
                         "SHARD_TOO_OLD"));
     }

@@ -28,7 +28,7 @@ final class SubscriptionStoreIT {
     private final RegionalCatalogue catalogue = new RegionalCatalogue();
 
     private final SubscriptionStore store =
-            new SubscriptionStore(catalogue.database, new FeedStore(catalogue.database));
+            new SubscriptionStore(catalogue.database, new FeedStore(catalogue.database, RegionalCatalogue.DIGESTS));
     private final BucketId bucket = catalogue.bucket(Versioning.OFF);
 
     @Test

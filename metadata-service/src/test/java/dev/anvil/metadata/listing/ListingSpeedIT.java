@@ -71,7 +71,8 @@ class ListingSpeedIT {
         BucketId bucket = catalogue.bucket(Versioning.OFF);
         fill(catalogue, bucket, key, keys);
         catalogue.jdbc.sql("""
-                        update object_version set checksums = '[{"algorithm": "CRC32", "value": "AAAAAA=="}]'
+                        update object_version
+                        set checksums = '[{"algorithm": "CRC32", "value": "AAAAAAAAAAAAAAAAAAAAAA=="}]'
                         where bucket_id = ?""").param(bucket.value()).update();
         catalogue.jdbc.sql("vacuum analyze object_version").update();
         ListQuery query = new ListQuery(bucket, "", delimiter, "", PAGE);

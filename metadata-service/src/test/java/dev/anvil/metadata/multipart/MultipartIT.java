@@ -130,7 +130,7 @@ class MultipartIT {
 
     @Test
     void completedObjectListsItsParts() {
-        ObjectPartLister parts = new ObjectPartLister(CATALOGUE.database);
+        ObjectPartLister parts = new ObjectPartLister(CATALOGUE.database, RegionalCatalogue.DIGESTS);
         part(2, LARGE);
         part(5, 6);
         assertThat(parts.list(bucket, new ObjectKey("k"), null, 0, 1_000).parts())

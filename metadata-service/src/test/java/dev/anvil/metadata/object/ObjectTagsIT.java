@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 
 class ObjectTagsIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
-    private static final ObjectVersionUpdater UPDATES = new ObjectVersionUpdater(CATALOGUE.database);
+    private static final ObjectVersionUpdater UPDATES =
+            new ObjectVersionUpdater(CATALOGUE.database, RegionalCatalogue.DIGESTS);
     private static final ObjectKey KEY = new ObjectKey("key");
 
     @AfterEach

@@ -132,10 +132,10 @@ class StatementSpeedIT {
             RegionalDatabase regional =
                     new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(connection)));
             BlobSqlParameters blobs = new BlobSqlParameters(RegionalCatalogue.RULES);
-            commits = new ObjectVersionCommitter(regional, blobs);
-            finder = new ObjectVersionFinder(regional);
-            listings = new ObjectLister(regional);
-            deletions = new ObjectVersionDeleter(regional, blobs, InstantSource.system());
+            commits = new ObjectVersionCommitter(regional, RegionalCatalogue.DIGESTS, blobs);
+            finder = new ObjectVersionFinder(regional, RegionalCatalogue.DIGESTS);
+            listings = new ObjectLister(regional, RegionalCatalogue.DIGESTS);
+            deletions = new ObjectVersionDeleter(regional, RegionalCatalogue.DIGESTS, blobs, InstantSource.system());
         }
 
         void put(int round, int first, int count) {

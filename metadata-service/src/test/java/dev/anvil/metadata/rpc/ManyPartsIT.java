@@ -6,6 +6,7 @@ import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.object.ObjectPartLister;
 import dev.anvil.metadata.v1.ObjectVersion;
 import dev.anvil.metadata.v1.PartLayout;
 import dev.anvil.model.BlobId;
@@ -112,7 +113,7 @@ class ManyPartsIT {
 
     @Test
     void partsAreListedInPages() {
-        var parts = new dev.anvil.metadata.object.ObjectPartLister(CATALOGUE.database);
+        var parts = new ObjectPartLister(CATALOGUE.database, RegionalCatalogue.DIGESTS);
         var page = parts.list(BUCKET, KEY, null, 9_998, 1);
         assertThat(page.parts())
                 .singleElement()

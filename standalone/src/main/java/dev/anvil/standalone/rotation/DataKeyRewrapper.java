@@ -3,6 +3,8 @@ package dev.anvil.standalone.rotation;
 
 import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.metadata.object.ProtectionJsonCodec;
+import dev.anvil.metadata.secret.DigestKey;
+import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.database.PostgresSession;
 import java.sql.SQLException;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * Wraps the data keys of objects with the current encryption key, so that a former one no longer opens them. The data
@@ -51,6 +54,10 @@ final class DataKeyRewrapper {
             throws SQLException, InterruptedException {
         byte[][] bytes = keys.stream().map(HexFormat.of()::parseHex).toArray(byte[][]::new);
         try (PostgresSession session = PostgresSession.open(regionalUrl)) {
+            new DigestKey(
+                            JdbcClient.create(PostgresSession.dataSource(regionalUrl)),
+                            new SecretEncryptor(bytes[0], List.of(bytes)))
+                    .reencrypt();
             return new DataKeyRewrapper(session, DataKeyFactory.of(bytes), progress).rewrapAll();
         }
     }

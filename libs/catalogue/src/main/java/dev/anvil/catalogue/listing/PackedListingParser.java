@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
- * Reads the result of the SQL function {@code pack_objects}, which reaches the gateway unchanged. Each object is its
+ * Reads the result of the SQL function {@code pack_objects}, which reaches the gateway unparsed. Each object is its
  * version id, its size and its time in binary form, then five texts: entity tag, storage class, checksum algorithms
  * separated by commas, whether a checksum is composite, and the key. The key ends with a zero byte, which no key
  * contains, and the others with the byte 1. A common prefix has the size -1, followed only by its text and a zero byte.
@@ -51,6 +52,22 @@ public final class PackedListingParser {
         }
         boolean more = parser.buffer.hasRemaining();
         return new ObjectPage(entries, more, more ? continuationAfter(parser.lastKey) : "");
+    }
+
+    /** Replaces each entity tag by one of the same length, in place. */
+    public static byte[] replaceTags(byte[] packed, UnaryOperator<String> replacement) {
+        PackedListingParser parser = new PackedListingParser(packed);
+        ByteBuffer buffer = parser.buffer;
+        while (buffer.hasRemaining()) {
+            long size = buffer.position(buffer.position() + 2 * Long.BYTES).getLong();
+            if (size >= 0) {
+                int start = buffer.position() + Long.BYTES;
+                buffer.position(start);
+                buffer.put(start, replacement.apply(parser.text(1)).getBytes(StandardCharsets.UTF_8));
+            }
+            String _ = parser.text(0);
+        }
+        return packed;
     }
 
     /** Has the same result as the SQL function {@code continuation_after}. */
