@@ -3,17 +3,19 @@ package dev.anvil.nativecode;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
@@ -31,6 +33,8 @@ import java.util.stream.Stream;
  * @param port the only one to which the program may connect
  */
 public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port) {
+    private static final String CLASS_FILE = "Sandbox.class";
+
     // The following numbers are those of Linux on x86-64 and AArch64.
     private static final int CREATE_RULESET = 444;
     private static final int ADD_RULE = 445;
@@ -55,8 +59,13 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
         return "Linux".equals(System.getProperty("os.name")) && version() > 0;
     }
 
-    /** Returns the words that precede the absolute path of the program and its arguments. */
-    public List<String> command() {
+    /**
+     * Returns the words that precede the absolute path of the program and its arguments.
+     *
+     * @param classes a folder that the program cannot change; it gets this class, which may be in a nested jar
+     */
+    public List<String> command(Path classes) throws IOException {
+        unpackTo(classes);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx16m",
@@ -65,17 +74,25 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
                 "-XX:-UsePerfData",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                Path.of(URI.create(Sandbox.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .toString()))
-                        .toString(),
+                classes.toString(),
                 Sandbox.class.getName()));
         readable.forEach(path -> command.addAll(List.of("--read", path.toString())));
         writable.forEach(path -> command.addAll(List.of("--write", path.toString())));
         port.ifPresent(number -> command.addAll(List.of("--connect", String.valueOf(number))));
         return command;
+    }
+
+    /** Usually writes nothing, because the disk may be full. */
+    private static synchronized void unpackTo(Path classes) throws IOException {
+        Path file = Files.createDirectories(
+                        classes.resolve(Sandbox.class.getPackageName().replace('.', '/')))
+                .resolve(CLASS_FILE);
+        try (InputStream in = Objects.requireNonNull(Sandbox.class.getResourceAsStream(CLASS_FILE))) {
+            byte[] code = in.readAllBytes();
+            if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), code)) {
+                Files.write(file, code);
+            }
+        }
     }
 
     public static void main(String[] arguments) {

@@ -2,6 +2,7 @@ package dev.anvil.postgres.drive;
 
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.nativecode.Sandbox;
 import dev.anvil.postgres.server.BaseBackup;
 import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.EmbeddedPostgres;
@@ -155,6 +156,9 @@ final class DriveServer {
             throws IOException, InterruptedException {
         var _ = tools.stop();
         PostgresConfigurationFiles.generate(folder);
+        if (!Sandbox.isAvailable()) {
+            LOG.warn("A copy of the catalogue has no sandbox, because the kernel lacks Landlock: {}", folder.root());
+        }
         Standby standby = new Standby(
                 tools.sandboxed(OptionalInt.of(primary.port())), this::writeSettings, upstream, ownSettings(server));
         process = Optional.of(standby.process());

@@ -102,12 +102,19 @@ public final class PostgresTools {
      *
      * @param primaryPort empty if the server needs no connection
      */
-    public PostgresTools sandboxed(OptionalInt primaryPort) {
+    public PostgresTools sandboxed(OptionalInt primaryPort) throws IOException {
         Sandbox limits = new Sandbox(
                 Stream.concat(SYSTEM_FILES.stream(), Stream.of(home)).toList(),
                 List.of(folder.data(), folder.log(), Path.of("/dev/null")),
                 primaryPort);
-        return Sandbox.isAvailable() ? new PostgresTools(folder, home, prefix, variables, limits.command()) : this;
+        return Sandbox.isAvailable()
+                ? new PostgresTools(
+                        folder,
+                        home,
+                        prefix,
+                        variables,
+                        limits.command(folder.log().resolveSibling("sandbox")))
+                : this;
     }
 
     public PostgresFolder folder() {

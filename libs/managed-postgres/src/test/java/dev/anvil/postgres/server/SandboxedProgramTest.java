@@ -32,7 +32,8 @@ class SandboxedProgramTest {
             List<Path> shell =
                     Stream.of("/lib", "/lib64", "/bin/bash").map(Path::of).toList();
             List<String> command =
-                    new ArrayList<>(new Sandbox(shell, List.of(own), OptionalInt.of(server.getLocalPort())).command());
+                    new ArrayList<>(new Sandbox(shell, List.of(own), OptionalInt.of(server.getLocalPort()))
+                            .command(root.resolve("classes")));
             command.addAll(List.of("/bin/bash", "-c", """
                     : > own/file && echo -n own > own/done
                     : > other && echo -n ,other >> own/done
