@@ -85,6 +85,9 @@ class EmbeddedPostgresIT {
             }
             assertThatThrownBy(() -> connect(server.urls().global().replace("//anvil:", "//postgres:")))
                     .hasMessageContaining("password");
+            LocalServer control = new LocalServer(server.port(), PASSWORD);
+            assertThat(control.query("select pg_switch_wal()")).isPresent();
+            assertThatThrownBy(() -> control.query("select pg_promote()")).hasMessageContaining("not in progress");
             run(url, "create table kept(it text)");
             run(url, "insert into kept values ('yes')");
         }
