@@ -170,3 +170,10 @@ begin
     ) as counted
     where b.number = counted.number and b.missing_drives <> counted.missing;
 end $$;
+
+-- False if there is no backup at all.
+create or replace function are_all_backups_incomplete() returns boolean language sql stable as $$
+    select coalesce(bool_and(losses <> '{}' or spare_shards < (
+        select count(*) from unnest(drives) as id where id = any (missing_drives || repaired_drives))), false)
+    from backup where finished is not null
+$$;

@@ -171,9 +171,9 @@ end $$;
 
 -- Deletes up to p_limit of the oldest rows that left until p_before (null: any). A row that is held but was not marked
 -- yet is marked instead. `bytes` and `metadata_bytes` are those of all examined rows, `freed_bytes` those of dead
--- blobs.
+-- blobs. p_cause is SPACE or QUOTA if the rows have not expired.
 create or replace function expire_history(
-    p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval,
+    p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval, p_cause text default null,
     out examined integer, out freed_bytes bigint, out bytes bigint, out metadata_bytes bigint
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -205,7 +205,38 @@ begin
     end if;
     -- The rows that were updated have another ctid.
     freed_bytes := delete_history(p_bucket, page, false, p_reclaim_delay);
-    update bucket set history_from = newest where bucket_id = p_bucket and history_from < newest;
+    update bucket set history_from = newest,
+        shortened_for_space = case p_cause when 'SPACE' then newest else shortened_for_space end,
+        shortened_for_quota = case p_cause when 'QUOTA' then newest else shortened_for_quota end
+    where bucket_id = p_bucket and history_from < newest;
+end $$;
+
+-- Decides how much the caller deletes so that p_bytes become free, and records that as an eviction. `helps` is false if
+-- not even p_min_bytes can become free.
+create or replace function begin_eviction(
+    p_bytes bigint, p_min_bytes bigint, p_until_free interval, out eviction_id bigint, out missing bigint,
+    out helps boolean
+) language plpgsql as $$
+declare
+    most_blobs constant integer := 10000;
+    pending bigint;
+begin
+    perform pg_advisory_xact_lock(hashtext('anvil_eviction'));
+    delete from eviction where due not between clock_timestamp() and clock_timestamp() + p_until_free;
+    pending := (select coalesce(sum(bytes), 0) from eviction);
+    if pending >= p_bytes then
+        helps := pending >= p_min_bytes;
+        return;
+    end if;
+    select count(*) = most_blobs or p_min_bytes <= pending + coalesce(sum(length), 0)
+        + (select coalesce(sum(history_bytes - snapshot_bytes), 0) from bucket_usage)
+        + (select coalesce(sum(history_bytes - snapshot_bytes), 0) from usage_delta)
+    into helps from blob where blob_id = any (array(select blob_id from kept_blob limit most_blobs));
+    if helps then
+        insert into eviction (bytes, due)
+        values (greatest(p_bytes, p_min_bytes) - pending, clock_timestamp() + p_until_free)
+        returning id, bytes into eviction_id, missing;
+    end if;
 end $$;
 
 -- Deletes up to p_limit rows of a discarded bucket. Returns false if no such bucket is left.

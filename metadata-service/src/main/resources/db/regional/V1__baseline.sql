@@ -49,6 +49,9 @@ create table bucket (
     history_retention interval,
     -- No row is missing for this time and later ones.
     history_from timestamptz not null default now(),
+    -- The value of history_from after rows were last deleted early: for lack of space, and because of a quota.
+    shortened_for_space timestamptz,
+    shortened_for_quota timestamptz,
     -- The time that cut_bucket returned last. All later changes have a later time.
     cut timestamptz not null default '-infinity',
     -- Of a branch: keys without a row of their own have the state that this bucket had at that time.
@@ -864,9 +867,18 @@ create table backup_status (
     scheduled timestamptz,
     -- Both are null if the last attempt has succeeded.
     failed timestamptz,
-    failure text
+    failure text,
+    -- When the schedule last created a backup early, because none was complete.
+    retaken timestamptz
 );
 insert into backup_status default values;
+
+-- Content that was given up for new writes, and whose space the drives will have reported as free at `due`.
+create table eviction (
+    id bigint generated always as identity primary key,
+    bytes bigint not null,
+    due timestamptz not null
+);
 
 -- Dead blobs that have no reclaim task yet, because a backup refers to them.
 create table kept_blob (

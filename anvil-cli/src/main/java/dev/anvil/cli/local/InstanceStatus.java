@@ -1,14 +1,17 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.cli.output.RebalancingProgressFormatter;
 import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.finding.Finding;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.NodeInfo;
+import dev.anvil.status.SpaceFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +41,7 @@ record InstanceStatus(
         List<NodeInfo> nodes,
         List<Drive> drives,
         @Nullable DriveSpace space,
+        @Nullable SpaceDescription use,
         @Nullable RedundancyReport redundancy,
         String coder,
         @Nullable RebalancingStatus rebalancing,
@@ -99,6 +103,7 @@ record InstanceStatus(
                 List.of(),
                 null,
                 null,
+                null,
                 "",
                 null,
                 List.of(),
@@ -151,8 +156,8 @@ record InstanceStatus(
                 .row("management", management)
                 .row("cluster", cluster)
                 .row("nodes", nodeCounts())
-                .row("region", region)
-                .row("space", spaceText());
+                .row("region", region);
+        addSpace(summary);
         if (redundancy == null) {
             summary.row("redundancy", "unknown, because no gateway of this node can be asked");
         } else {
@@ -199,14 +204,28 @@ record InstanceStatus(
                 .collect(Collectors.joining(", "));
     }
 
-    private String spaceText() {
-        if (space == null || redundancy == null || redundancy.scheme() == null) {
-            return "unknown";
+    private void addSpace(Table summary) {
+        if (space == null || use == null || redundancy == null) {
+            summary.row("space", "unknown");
+            return;
         }
-        return new HumanReadableBytes(space.usedBytes()) + " used, " + new HumanReadableBytes(space.freeBytes())
-                + " free, which is room for up to "
-                + new HumanReadableBytes(redundancy.objectBytesIn(space.freeBytes()))
-                + " of objects";
+        long catalogue = redundancy.catalogue().stream()
+                .mapToLong(CatalogueServer::sizeBytes)
+                .sum();
+        summary.row(
+                        "space",
+                        (new HumanReadableBytes(space.usedBytes()) + " used, "
+                                        + new HumanReadableBytes(space.freeBytes()) + " free, which is room for "
+                                        + SpaceFormatter.room(use) + ". " + SpaceFormatter.limits(use))
+                                .strip())
+                .row("  used by", SpaceFormatter.use(use))
+                .row(
+                        "  besides",
+                        new HumanReadableBytes(use.getIndexBytes()) + " indexes, " + new HumanReadableBytes(catalogue)
+                                + " in each copy of the catalogue"
+                                + (use.hasLogBytes()
+                                        ? ", " + new HumanReadableBytes(use.getLogBytes()) + " in its write-ahead log"
+                                        : ""));
     }
 
     private static String withAdvice(String coder) {

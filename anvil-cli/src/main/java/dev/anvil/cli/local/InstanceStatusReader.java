@@ -3,9 +3,11 @@ package dev.anvil.cli.local;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.GetRedundancyRequest;
+import dev.anvil.admin.v1.GetSpaceRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.RefusalReasonTrailer;
@@ -73,6 +75,7 @@ final class InstanceStatusReader {
         boolean hasView = env.get(InstanceVariables.ENDPOINT).isPresent()
                 && env.get(InstanceVariables.ACCESS_KEY_ID).isPresent();
         Optional<ClusterView> view = Optional.empty();
+        Optional<SpaceDescription> use = Optional.empty();
         Optional<RebalancingStatus> rebalancing = Optional.empty();
         Optional<RedundancyReport> redundancy = Optional.empty();
         List<Finding> findings = List.of();
@@ -93,6 +96,7 @@ final class InstanceStatusReader {
                         // The summary may be from before the change, and would then contradict the findings.
                         redundancy = Optional.of(redundancy(server));
                     }
+                    use = Optional.of(server.administration().health().getSpace(GetSpaceRequest.getDefaultInstance()));
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
                     rebalancing = Optional.of(
                             server.administration().tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
@@ -140,6 +144,7 @@ final class InstanceStatusReader {
                 view.map(NodeInfo::all).orElse(List.of()),
                 drives,
                 view.map(cluster -> DriveSpace.of(NodeInfo.all(cluster))).orElse(null),
+                use.orElse(null),
                 redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),

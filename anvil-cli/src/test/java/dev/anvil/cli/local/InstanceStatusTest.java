@@ -2,6 +2,7 @@ package dev.anvil.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
@@ -30,7 +31,10 @@ class InstanceStatusTest {
     @Test
     void showsSpaceRedundancyAndTheFolderOfAFailedDrive() {
         assertThat(instance().text(false, false))
-                .contains("1.0 KiB used, 3.0 MiB free, which is room for up to 2.0 MiB of objects")
+                .contains(
+                        "1.0 KiB used, 3.0 MiB free, which is room for 1.0 MiB of objects",
+                        "or 512.0 KiB of objects up to 64 KiB")
+                .contains("1.5 MiB of the free space cannot be used", "1.0 KiB history")
                 .contains("4+2. Survives the loss of 1 more disk. 1 drive is missing.")
                 .containsPattern("/data/drive-3 +first +down");
     }
@@ -133,6 +137,12 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.Drive(
                         "/data/drive-3", "first", "id", NodeInfo.State.DOWN, "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
+                SpaceDescription.newBuilder()
+                        .setRoomBytes(1 << 20)
+                        .setRoomForSmallBytes(1 << 19)
+                        .setUnusableBytes(3 << 19)
+                        .setHistoryBytes(1 << 10)
+                        .build(),
                 duringARepair(),
                 "ISA-L",
                 null,

@@ -96,6 +96,7 @@ final class AdminHomeController {
                 nodes.stream().mapToLong(node -> node.drives().size()).sum());
         model.addAttribute("findings", findings.stream().limit(MAX_FINDINGS).toList());
         model.addAttribute("space", space);
+        model.addAttribute("spaceTile", SpaceTile.of(space, server));
         model.addAttribute("redundancy", redundancy);
         model.addAttribute("traffic", traffic);
         return space;

@@ -92,6 +92,7 @@ final class ClusterController {
                         .filter(drive -> drive.state() == NodeInfo.State.DRAINING)
                         .count());
         model.addAttribute("space", DriveSpace.of(nodes));
+        model.addAttribute("spaceTile", SpaceTile.of(DriveSpace.of(nodes), gateway.administration(session)));
         model.addAttribute("redundancy", StoreHealth.redundancy(gateway.administration(session)));
         model.addAttribute("loopback", cluster.getClusterAddress().startsWith("/ip4/127."));
         model.addAttribute(

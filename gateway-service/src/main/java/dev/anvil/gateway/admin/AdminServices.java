@@ -11,6 +11,7 @@ import dev.anvil.admin.v1.NotificationAdminGrpc;
 import dev.anvil.admin.v1.RegionAdminGrpc;
 import dev.anvil.admin.v1.ReplicationAdminGrpc;
 import dev.anvil.admin.v1.SettingAdminGrpc;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.TaskAdminGrpc;
 import dev.anvil.admin.v1.TenantAdminGrpc;
 import dev.anvil.admin.v1.TrafficAdminGrpc;
@@ -28,6 +29,7 @@ import dev.anvil.model.AdminRole;
 import dev.anvil.model.crypto.LossConfirmation;
 import io.grpc.BindableService;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -191,9 +193,10 @@ class AdminServices {
     }
 
     @Bean
-    BindableService healthAdmin(HealthAdministration health) {
+    BindableService healthAdmin(HealthAdministration health, Supplier<SpaceDescription> space) {
         return new AdminServiceBuilder(HealthAdminGrpc.getServiceDescriptor())
                 .view(HealthAdminGrpc.getGetRedundancyMethod(), _ -> health.redundancy())
+                .view(HealthAdminGrpc.getGetSpaceMethod(), _ -> space.get())
                 .view(HealthAdminGrpc.getListFindingsMethod(), _ -> health.findings())
                 .change(HealthAdminGrpc.getTestAlertsMethod(), health::testAlerts)
                 .build();

@@ -10,6 +10,7 @@ import dev.anvil.gateway.backend.cluster.MembershipPlacementViewSource;
 import dev.anvil.gateway.backend.cluster.NewBlobTolerance;
 import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
@@ -22,9 +23,6 @@ import java.util.function.Function;
 
 /** Computes what a drain costs in space and redundancy, and whether the remaining drives can take its shards. */
 final class DrainForecast {
-    /** As for rebalancing, so that a drain alone never causes history to be deleted. */
-    private static final double MIN_FREE_SHARE = DriveView.SCARCE_SHARE + 0.05;
-
     private static final int NODES_FOR_FAILOVER = 3;
 
     private final ClusterView before;
@@ -129,14 +127,18 @@ final class DrainForecast {
         long limit = working.size() < remaining.scheme().shards() ? Long.MAX_VALUE : maxBytesPerDrive;
         double replacedShare = Math.min(1, (double) replacedBytes / Math.max(1, liveBytes()));
         long room = working.stream()
-                .mapToLong(drive -> Math.clamp(
-                        drive.freeBytesAbove(MIN_FREE_SHARE) + Math.round(replacedShare * liveBytes(drive)), 0, limit))
+                .mapToLong(drive -> Math.clamp(roomOn(drive) + Math.round(replacedShare * liveBytes(drive)), 0, limit))
                 .sum();
         return room >= writtenBytes
                 ? ""
-                : "The objects do not fit: remaining drives would be more than "
-                        + Math.round(100 * (1 - MIN_FREE_SHARE))
-                        + " % full. Add drives, or delete objects and their history.";
+                : "The objects do not fit: the remaining drives lack " + new HumanReadableBytes(writtenBytes - room)
+                        + ". Add drives, or delete objects and their history.";
+    }
+
+    /** A mostly empty drive may be filled completely, so that it can replace a full one of the same size. */
+    private long roomOn(DriveView drive) {
+        boolean isSuccessor = rewrittenBlobs == 0 && liveBytes(drive) < drive.freeBytes();
+        return isSuccessor ? drive.freeBytes() : drive.bytesForMoves();
     }
 
     private long liveBytes() {

@@ -12,7 +12,9 @@ import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.ListEventTargetsRequest;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.gateway.backend.cluster.GatewayAnnouncementSource;
+import dev.anvil.gateway.backend.cluster.SpaceReporter;
 import dev.anvil.gateway.background.alert.FindingJsonCodec;
 import dev.anvil.gateway.background.finding.StoreFacts;
 import dev.anvil.metadata.v1.AlertCatalogueGrpc;
@@ -40,9 +42,15 @@ final class GrpcStoreFacts implements StoreFacts {
     private final AlertCatalogueGrpc.AlertCatalogueBlockingStub alerts;
     private final RegisteredMembership membership;
     private final ByteString gateway;
+    private final SpaceReporter space;
 
-    GrpcStoreFacts(Channel metadata, RegisteredMembership membership, GatewayAnnouncementSource announcements) {
+    GrpcStoreFacts(
+            Channel metadata,
+            RegisteredMembership membership,
+            GatewayAnnouncementSource announcements,
+            SpaceReporter space) {
         this.metadata = metadata;
+        this.space = space;
         this.alerts = AlertCatalogueGrpc.newBlockingStub(metadata);
         this.membership = membership;
         this.gateway = UuidBytes.of(announcements.nodeId().value());
@@ -51,6 +59,11 @@ final class GrpcStoreFacts implements StoreFacts {
     @Override
     public ClusterView cluster() {
         return callWithRetries(() -> membership.client().getView(GetViewRequest.getDefaultInstance()));
+    }
+
+    @Override
+    public SpaceDescription space() {
+        return space.get();
     }
 
     @Override

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DrainForecastTest {
     @Test
@@ -34,13 +36,23 @@ class DrainForecastTest {
 
     @Test
     void aDrainThatDoesNotFitIsRefused() {
-        assertThat(drainFirst(510, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000).getObstacle())
+        assertThat(drainFirst(610, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000).getObstacle())
                 .contains("do not fit");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {950, 1_000})
+    void aFullDriveCanBeReplacedByOneOfTheSameSize(int used) {
+        List<DriveView> drives = IntStream.range(0, 7)
+                .mapToObj(i -> new DriveView(DriveId.create(), 1_000, i < 6 ? used : 0, true, true))
+                .toList();
+
+        assertThat(drainFirst(used, drives).getObstacle()).isEmpty();
     }
 
     @Test
     void oneLargeDriveTakesOnlyOneShardOfEachBlob() {
-        assertThat(drainFirst(600, 1_000, 1_000, 1_000, 1_000, 1_000, 100_000).getObstacle())
+        assertThat(drainFirst(650, 1_000, 1_000, 1_000, 1_000, 1_000, 100_000).getObstacle())
                 .contains("do not fit");
     }
 

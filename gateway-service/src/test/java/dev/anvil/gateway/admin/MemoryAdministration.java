@@ -1,5 +1,6 @@
 package dev.anvil.gateway.admin;
 
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.catalogue.peer.StampCache;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
@@ -82,7 +83,9 @@ public final class MemoryAdministration {
                                 backends, List.of(hook), MemoryMetadata.settings(List::of, () -> 0), addresses)),
                         services.notificationAdmin(),
                         services.taskAdmin(lockedData),
-                        services.healthAdmin(new HealthAdministration(redundancy, List::of, (_, _) -> List.of())),
+                        services.healthAdmin(
+                                new HealthAdministration(redundancy, List::of, (_, _) -> List.of()),
+                                SpaceDescription::getDefaultInstance),
                         services.nodeAdmin(
                                 new DrainAdministration(backends, lockedData, redundancy),
                                 new DriveAdministration(backends, storageNodes, lockedData, redundancy),

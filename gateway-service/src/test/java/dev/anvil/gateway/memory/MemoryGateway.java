@@ -22,6 +22,7 @@ import dev.anvil.gateway.backend.catalogue.RegionDirectory;
 import dev.anvil.gateway.backend.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.gateway.backend.catalogue.TenantSource;
+import dev.anvil.gateway.backend.cluster.HistorySpaceGuard;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.gateway.background.event.EventTargets;
@@ -60,6 +61,7 @@ import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.TenantId;
 import dev.anvil.model.UserId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
@@ -177,6 +179,9 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(RegionName.class, () -> region);
         context.registerBean(RegionDirectory.class, () -> new MemoryRegions(Map.of()));
         context.registerBean(AnyRegionSetting.class, () -> () -> region.equals(RegionName.DEFAULT));
+        context.registerBean(
+                HistorySpaceGuard.class,
+                () -> new HistorySpaceGuard(() -> ClusterView.EMPTY, drives::view, metadata.channel, clock));
         context.registerBean(QuotaGuard.class, () -> quotas);
         context.registerBean(DataKeyFactory.class, () -> keys);
         context.registerBean(BodyBufferPool.class, () -> blocks);

@@ -39,12 +39,6 @@ final class ShardMover {
     /** The number of target drives that one run tries for a shard. */
     private static final int MAX_TARGETS = 3;
 
-    /** A rewrite waits instead of filling a drive so far that history would be deleted. */
-    private static final double MIN_FREE_SHARE = DriveView.SCARCE_SHARE + 0.02;
-
-    /** With less free space, replaced shards are not kept for backups, because further rewrites need their room. */
-    private static final double AMPLE_FREE_SHARE = 2 * DriveView.SCARCE_SHARE;
-
     private static final String NODE_IS_NEEDED = "a node is down, and without it the blob would not survive the loss"
             + " of another one: bring the node back, or drain or decommission it";
 
@@ -147,7 +141,7 @@ final class ShardMover {
         BlobLayout layout = live.layout();
         long bytes = scheme.shardBytes(layout.length());
         List<DriveId> candidates = targets.candidates(layout, Set.of()).stream()
-                .filter(drive -> find(view, drive).anyMatch(found -> found.freeBytesAbove(MIN_FREE_SHARE) >= bytes))
+                .filter(drive -> find(view, drive).anyMatch(found -> found.bytesAboveHeadroom() >= bytes))
                 .toList();
         WritePlan plan =
                 WritePlan.of(scheme, candidates, drive -> view.nodeOf(drive).map(NodeView::id));
@@ -160,11 +154,13 @@ final class ShardMover {
         }
         Map<Integer, DriveId> slots = new HashMap<>();
         plan.drives().forEach(drive -> slots.put(slots.size(), drive));
+        // Replaced shards are kept for backups only while the larger shards of further rewrites fit beside them.
+        double growth = (double) layout.scheme().data() / scheme.data() - 1;
         boolean needsSpace = layout.shards().values().stream()
                 .map(ShardPlacement::drive)
                 .filter(drive -> !view.draining().contains(drive))
                 .flatMap(drive -> find(view, drive))
-                .anyMatch(drive -> drive.freeBytesAbove(AMPLE_FREE_SHARE) < 0);
+                .anyMatch(drive -> drive.bytesForMoves() < growth * drive.usedBytes());
         return mover.move(live, new Relocation(scheme, slots), needsSpace);
     }
 

@@ -17,12 +17,6 @@ import org.springframework.stereotype.Component;
 /** The drives that rebalancing uses: the readable ones of nodes that are up, unless they are drained. */
 @Component
 final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
-    /** Replaced shards stay for days. Rebalancing must stop well before their space would be taken from the history. */
-    private static final double MIN_FREE_SHARE = DriveView.SCARCE_SHARE + 0.05;
-
-    /** Left to clients and repairs without a compaction. */
-    private static final double MIN_USABLE_SHARE = 0.1;
-
     private final Supplier<ClusterView> views;
 
     AvailableDrives(Supplier<ClusterView> views) {
@@ -69,22 +63,17 @@ final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
     Set<DriveId> full() {
         return views.get().nodes(NodeRole.STORAGE).stream()
                 .flatMap(node -> node.drives().stream())
-                .filter(drive -> drive.readable() && room(drive, DriveView.SCARCE_SHARE) <= 0)
+                .filter(drive -> drive.readable() && drive.bytesAboveHeadroom() <= 0)
                 .map(DriveView::id)
                 .collect(Collectors.toSet());
-    }
-
-    private static long room(DriveView drive, double freeShare) {
-        long usable = drive.space().usableBytes();
-        return Math.min(
-                drive.freeBytesAbove(freeShare), usable - (long) (MIN_USABLE_SHARE * (drive.usedBytes() + usable)));
     }
 
     private static RebalanceDrive drive(NodeView node, DriveView drive) {
         long disk = drive.diskId() == DriveView.UNKNOWN_DISK
                 ? drive.id().value().getLeastSignificantBits()
                 : drive.diskId();
-        long room = room(drive, MIN_FREE_SHARE);
+        // Clients and repairs keep their headroom without a compaction.
+        long room = Math.min(drive.bytesForMoves(), drive.space().usableBytes() - drive.headroom());
         return new RebalanceDrive(
                 drive.id(),
                 node.id(),

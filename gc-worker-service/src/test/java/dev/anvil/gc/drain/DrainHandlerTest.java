@@ -183,7 +183,7 @@ class DrainHandlerTest {
 
     @Test
     void aRewriteLeavesTheSpaceOfTheHistory() throws InterruptedException {
-        usedBytes = 84_000_000;
+        usedBytes = 98_000_000;
 
         assertUnchanged(storeLarge());
     }

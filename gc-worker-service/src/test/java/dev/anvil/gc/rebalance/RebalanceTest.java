@@ -31,6 +31,7 @@ import dev.anvil.model.task.TaskType;
 import dev.anvil.placement.RebalanceDrive;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.Headroom;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
@@ -274,7 +275,7 @@ class RebalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"84, false", "86, true", "95, true"})
+    @CsvSource({"95, false", "99, true"})
     void releasesTheSpaceOfFullDrivesAtOnce(int percentUsed, boolean needsSpace) throws InterruptedException {
         store(200, FOUR_TWO, addDrives(6, CAPACITY * percentUsed / 100));
         addDrives(1, 0);
@@ -284,10 +285,10 @@ class RebalanceTest {
         assertThat(catalogue.neededSpace).containsExactly(needsSpace);
     }
 
-    /** The replaced shards stay, so a rewrite only adds bytes. History is deleted when less than 15 % are free. */
+    /** The replaced shards stay, so a rewrite only adds bytes. History is deleted when writes use the headroom. */
     @ParameterizedTest
     @CsvSource({"a disk for Anvil alone, 800000", "a disk with other files, 400000"})
-    void rewritingLeavesAFifthOfTheSpaceFree(String situation, long usableBytes) throws InterruptedException {
+    void rewritingLeavesTheHeadroomFree(String situation, long usableBytes) throws InterruptedException {
         long usedBytes = 1_200_000;
         store(900, new RedundancyScheme(2, 2), addDrives(6, usedBytes).subList(0, 4));
         AtomicLong shards = new AtomicLong();
@@ -300,7 +301,7 @@ class RebalanceTest {
         assertThat(rebalancing.movedBytes()).as(situation).isPositive();
         assertThat(usableBytes - rebalancing.movedBytes() / 6)
                 .as(situation)
-                .isGreaterThanOrEqualTo((usedBytes + usableBytes) / 5);
+                .isGreaterThanOrEqualTo(Headroom.forDriveOf(usedBytes + usableBytes));
     }
 
     private void announceUse(long usedBytes, long spaceBytes) {
@@ -329,7 +330,7 @@ class RebalanceTest {
     @Test
     void usesNoDrivesThatAreFullDrainingOrUnreachable() throws InterruptedException {
         store(200, FOUR_TWO, addDrives(6, 0));
-        addDrives(1, CAPACITY * 91 / 100);
+        addDrives(1, CAPACITY * 97 / 100);
         addNode(NodeState.DRAINING, false, 1, 0);
         addNode(NodeState.UP, true, 1, 0);
 

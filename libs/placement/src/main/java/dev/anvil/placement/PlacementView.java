@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,7 @@ public final class PlacementView {
     private final List<PlacementDrive> drives;
     private final Map<DriveId, PlacementDrive> byId;
     private final DriveTree writable;
+    private final int unlistedNodes;
     private final int drivesInService;
     private final long nodesInService;
     private final Collection<Integer> writablePerNode;
@@ -32,6 +34,7 @@ public final class PlacementView {
     /** @param unlistedNodes the number of further nodes of the cluster, whose drives are not listed */
     public PlacementView(List<PlacementDrive> drives, int unlistedNodes) {
         this.drives = List.copyOf(drives);
+        this.unlistedNodes = unlistedNodes;
         long listed = drives.stream()
                 .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
                 .count();
@@ -61,6 +64,21 @@ public final class PlacementView {
 
     public List<PlacementDrive> drives() {
         return drives;
+    }
+
+    /** Returns the view in which these drives take new shards, and the other drives in service are full. */
+    public PlacementView withWritable(Set<DriveId> ids) {
+        List<PlacementDrive> changed = drives.stream()
+                .map(drive -> drive.state() == DriveState.DRAINING || drive.state() == DriveState.DECOMMISSIONED
+                        ? drive
+                        : new PlacementDrive(
+                                drive.id(),
+                                drive.node(),
+                                drive.zone(),
+                                drive.weight(),
+                                ids.contains(drive.id()) ? DriveState.UP : DriveState.READ_ONLY))
+                .toList();
+        return new PlacementView(changed, unlistedNodes);
     }
 
     public Optional<PlacementDrive> drive(DriveId id) {

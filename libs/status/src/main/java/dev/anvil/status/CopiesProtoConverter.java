@@ -75,6 +75,7 @@ public final class CopiesProtoConverter {
     private static BackupDescription message(LastBackup backup) {
         BackupDescription.Builder message = BackupDescription.newBuilder()
                 .setPlace(backup.place())
+                .setAllIncomplete(backup.allIncomplete())
                 .setOverdue(backup.overdue())
                 .setFailure(backup.failure());
         Optional.ofNullable(backup.time()).map(Instant::toEpochMilli).ifPresent(message::setTimeMillis);
@@ -138,6 +139,7 @@ public final class CopiesProtoConverter {
                 message.hasTimeMillis() ? Instant.ofEpochMilli(message.getTimeMillis()) : null,
                 message.getPlace(),
                 message.getOverdue(),
-                message.getFailure());
+                message.getFailure(),
+                message.getAllIncomplete());
     }
 }

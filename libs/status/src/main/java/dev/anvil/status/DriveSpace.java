@@ -14,10 +14,8 @@ import java.util.stream.Collectors;
  * @param diskBytes the size of the disks that are in service
  */
 public record DriveSpace(long usedBytes, long freeBytes, long diskBytes) {
-    private static final double ALMOST_FULL = 0.85;
-
-    /** Other files need not grow, so they are a reason for a warning only if they leave very little. */
-    private static final double DISKS_ALMOST_FULL = 0.95;
+    /** Nothing is given up at this share. It leaves a store that fills in two years a month to get disks. */
+    private static final double WARNING_SHARE = 0.04;
 
     public static DriveSpace of(Collection<NodeInfo> nodes) {
         long used = 0;
@@ -62,8 +60,8 @@ public record DriveSpace(long usedBytes, long freeBytes, long diskBytes) {
         return Math.max(0, diskBytes - totalBytes());
     }
 
-    public boolean isAlmostFull() {
-        return diskBytes > 0
-                && (usedBytes >= ALMOST_FULL * totalBytes() || freeBytes <= (1 - DISKS_ALMOST_FULL) * diskBytes);
+    /** @param unusableBytes the part of the free space that no object can use */
+    public boolean isAlmostFull(long unusableBytes) {
+        return diskBytes > unusableBytes && freeBytes - unusableBytes <= WARNING_SHARE * (diskBytes - unusableBytes);
     }
 }

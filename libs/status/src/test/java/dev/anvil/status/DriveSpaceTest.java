@@ -14,7 +14,7 @@ class DriveSpaceTest {
 
         assertThat(space).isEqualTo(new DriveSpace(1_200, DISK, 2 * DISK));
         assertThat(space.otherBytes()).isEqualTo(4_800);
-        assertThat(space.isAlmostFull()).isFalse();
+        assertThat(space.isAlmostFull(0)).isFalse();
     }
 
     @Test
@@ -33,8 +33,8 @@ class DriveSpaceTest {
                 new TestCluster(1, 2).onOneDisk().fill(0, 0).fill(0, 1).nodes());
 
         assertThat(space.freeBytes()).isZero();
-        assertThat(space.isAlmostFull()).isTrue();
-        assertThat(new DriveSpace(10, 200, DISK).isAlmostFull())
+        assertThat(space.isAlmostFull(0)).isTrue();
+        assertThat(new DriveSpace(10, 200, DISK).isAlmostFull(0))
                 .as("before it is full")
                 .isTrue();
     }

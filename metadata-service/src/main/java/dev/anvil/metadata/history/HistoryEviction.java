@@ -41,6 +41,12 @@ public final class HistoryEviction {
 
     private static final Duration GIVE_UP_TIME = Duration.ofSeconds(1);
 
+    /** For the tasks that delete shards, for compaction, and for the next view. */
+    private static final Duration REPORTING_DELAY = Duration.ofSeconds(15);
+
+    /** Clients do not retry for longer. */
+    private static final Duration SOON = Duration.ofMinutes(2);
+
     private enum ScarceSpace {
         DRIVES("history_bytes - snapshot_bytes"),
         DATABASE("history_metadata_bytes");
@@ -92,25 +98,51 @@ public final class HistoryEviction {
     }
 
     /**
-     * Deletes history beyond quotas, then what only backups refer to, and then other history, until blobs of this size
-     * are unused, for some seconds at most. Deletes nothing while the deletion of shards is halted, because no space
-     * would become free.
+     * Sees to it that objects of this size give their space back, unless not even {@code minBytes} can. Deletes nothing
+     * while the deletion of shards is halted, because no space would become free.
      */
-    public DropOldestHistoryResponse dropOldest(long bytes) {
+    public DropOldestHistoryResponse makeRoom(long bytes, long minBytes) {
         if (deletionHalt.state().getHalted()) {
-            return dropped(0, true);
+            return DropOldestHistoryResponse.getDefaultInstance();
         }
+        record Eviction(long id, long missing, boolean helps) {}
+        Duration untilFree = expiry.reclaimDelay().plus(REPORTING_DELAY);
+        Eviction eviction = database.list(
+                        (row, _) -> new Eviction(row.getLong(1), row.getLong(2), row.getBoolean(3)),
+                        "select * from begin_eviction(?, ?, ?::interval)",
+                        bytes,
+                        minBytes,
+                        SqlValues.interval(untilFree))
+                .getFirst();
+        if (eviction.missing() > 0) {
+            database.update(
+                    "update eviction set bytes = ? where id = ?", dropOldest(eviction.missing()), eviction.id());
+        }
+        return DropOldestHistoryResponse.newBuilder()
+                .setFreeSoon(eviction.helps() && untilFree.compareTo(SOON) < 0)
+                .build();
+    }
+
+    /**
+     * Deletes history beyond quotas, then what only backups refer to, and then other history, for some seconds at
+     * most. Returns the size of the blobs that are unused now.
+     */
+    long dropOldest(long bytes) {
         long excess = dropExcess();
-        if (excess > 0) {
-            return dropped(excess, false);
-        }
+        return excess >= bytes ? excess : excess + dropWithinQuotas(bytes - excess);
+    }
+
+    private long dropWithinQuotas(long bytes) {
         long givenUp = giveUpKeptBlobs(bytes);
         if (givenUp > 0) {
-            return dropped(givenUp, false);
+            return givenUp;
         }
-        DropOldestHistoryResponse dropped = drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
-        // The backups would keep the blobs of this history.
-        long _ = giveUpKeptBlobs(dropped.getBytes());
+        long dropped = drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
+        if (dropped > 0) {
+            LOG.warn("The oldest history was deleted, because writes need its space: {} bytes", dropped);
+            // The backups would keep the blobs of this history.
+            long _ = giveUpKeptBlobs(dropped);
+        }
         return dropped;
     }
 
@@ -132,7 +164,7 @@ public final class HistoryEviction {
             freed += step;
         } while (step > 0 && freed < bytes && !limit.isReached());
         if (freed > 0) {
-            LOG.warn("Shards of backups are deleted, because the drives have little free space: {} bytes", freed);
+            LOG.warn("Shards of backups are deleted, because writes need their space: {} bytes", freed);
         }
         return freed;
     }
@@ -155,7 +187,7 @@ public final class HistoryEviction {
         }
     }
 
-    private DropOldestHistoryResponse drop(ScarceSpace space, long bytes, long maxRows) {
+    private long drop(ScarceSpace space, long bytes, long maxRows) {
         Queue<TenantHistory> tenants = byTenant(candidates(space));
         LoopDeadline limit = LoopDeadline.of(HistoryExpiry.DROP_TIME);
         long remainingRows = maxRows;
@@ -163,11 +195,14 @@ public final class HistoryEviction {
         while (freed < bytes && remainingRows > 0 && !limit.isReached()) {
             TenantHistory tenant = tenants.poll();
             if (tenant == null) {
-                return dropped(freed, true);
+                break;
             }
             Candidate largest = tenant.removeLargest();
-            HistoryExpiry.Step step =
-                    expiry.step(largest.bucket().value(), null, (int) Math.min(largest.rows(), remainingRows));
+            HistoryExpiry.Step step = expiry.step(
+                    largest.bucket().value(),
+                    null,
+                    (int) Math.min(largest.rows(), remainingRows),
+                    HistoryExpiry.Cause.SPACE);
             freed += step.freedBytes();
             remainingRows -= step.rows();
             long left = largest.size() - (space == ScarceSpace.DRIVES ? step.bytes() : step.metadataBytes());
@@ -179,7 +214,7 @@ public final class HistoryEviction {
                 tenants.add(tenant);
             }
         }
-        return dropped(freed, false);
+        return freed;
     }
 
     private List<Candidate> candidates(ScarceSpace space) {
@@ -215,12 +250,5 @@ public final class HistoryEviction {
             LOG.warn("The owners of buckets cannot be read, so the largest histories are shortened first", e);
             return Map.of();
         }
-    }
-
-    private static DropOldestHistoryResponse dropped(long bytes, boolean exhausted) {
-        return DropOldestHistoryResponse.newBuilder()
-                .setBytes(bytes)
-                .setExhausted(exhausted)
-                .build();
     }
 }

@@ -31,6 +31,13 @@ public final class HistoryExpiry {
     /** Rows that left until {@code before} have expired; all of them if it is null. */
     private record BucketWithHistory(UUID id, @Nullable Instant before, boolean due) {}
 
+    /** Why history is deleted. */
+    enum Cause {
+        AGE,
+        QUOTA,
+        SPACE
+    }
+
     /** The examined rows with their sizes, and the size of the blobs that are unused now. */
     record Step(int rows, long bytes, long metadataBytes, long freedBytes) {}
 
@@ -58,7 +65,9 @@ public final class HistoryExpiry {
             lastBucket = bucket.id();
             if (bucket.due()) {
                 more |= reviewNextHolds(bucket.id());
-                more |= step(bucket.id(), bucket.before(), ROWS_PER_STEP).rows() > 0;
+                more |= step(bucket.id(), bucket.before(), ROWS_PER_STEP, Cause.AGE)
+                                .rows()
+                        > 0;
             }
             if (limit.isReached()) {
                 return true;
@@ -107,7 +116,7 @@ public final class HistoryExpiry {
         int events = database.value(Integer.class, """
                 select shorten_feed(
                     ?, (select min(until) from object_history where bucket_id = ? and held_at = '-infinity'), ?)""", bucket, bucket, rows);
-        return events > 0 ? new Step(events, 0, 0, 0) : step(bucket, null, rows);
+        return events > 0 ? new Step(events, 0, 0, 0) : step(bucket, null, rows, Cause.QUOTA);
     }
 
     /**
@@ -141,11 +150,15 @@ public final class HistoryExpiry {
                 .list());
     }
 
-    Step step(UUID bucket, @Nullable Instant before, int rows) {
-        return database.statement(jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval)")
+    Duration reclaimDelay() {
+        return reclaimDelay;
+    }
+
+    Step step(UUID bucket, @Nullable Instant before, int rows, Cause cause) {
+        return database.statement(jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval, ?)")
                 .param(bucket)
                 .param(SqlValues.timestamp(before))
-                .params(rows, SqlValues.interval(reclaimDelay))
+                .params(rows, SqlValues.interval(reclaimDelay), cause.name())
                 .query((row, _) -> new Step(
                         row.getInt("examined"),
                         row.getLong("bytes"),

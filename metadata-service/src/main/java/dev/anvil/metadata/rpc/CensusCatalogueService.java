@@ -3,6 +3,8 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
+import dev.anvil.admin.v1.GetSpaceRequest;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
@@ -10,6 +12,7 @@ import dev.anvil.metadata.census.AuditRounds;
 import dev.anvil.metadata.census.CensusCounter;
 import dev.anvil.metadata.census.CensusReader;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.history.SpaceReader;
 import dev.anvil.metadata.v1.AdvanceCensusRequest;
 import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueImplBase;
@@ -32,12 +35,19 @@ import org.springframework.grpc.server.service.GrpcService;
 final class CensusCatalogueService extends CensusCatalogueImplBase {
     private final CensusCounter counter;
     private final CensusReader reader;
+    private final SpaceReader space;
     private final AuditRounds audit;
 
-    CensusCatalogueService(CensusCounter counter, CensusReader reader, AuditRounds audit) {
+    CensusCatalogueService(CensusCounter counter, CensusReader reader, SpaceReader space, AuditRounds audit) {
         this.counter = counter;
         this.reader = reader;
+        this.space = space;
         this.audit = audit;
+    }
+
+    @Override
+    public void getSpace(GetSpaceRequest request, StreamObserver<SpaceDescription> observer) {
+        respond(observer, space::read);
     }
 
     @Override

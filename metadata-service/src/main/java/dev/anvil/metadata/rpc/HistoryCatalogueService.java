@@ -31,7 +31,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.UUID;
 import org.springframework.grpc.server.service.GrpcService;
 
-/** Searches and staging buckets for gateways, and the deletion of history for workers. */
+/** Searches, staging buckets and the early deletion of history, for gateways. */
 @GrpcService
 @ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase
@@ -112,6 +112,6 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
     @Override
     public void dropOldestHistory(
             DropOldestHistoryRequest request, StreamObserver<DropOldestHistoryResponse> observer) {
-        respond(observer, () -> eviction.dropOldest(request.getBytes()));
+        respond(observer, () -> eviction.makeRoom(request.getBytes(), request.getMinBytes()));
     }
 }

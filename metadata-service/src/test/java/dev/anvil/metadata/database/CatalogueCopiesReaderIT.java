@@ -72,14 +72,17 @@ class CatalogueCopiesReaderIT {
         jdbc.sql("""
                 insert into backup (name, place, started, finished)
                 values ('a', '/done', 'epoch', now() - interval '3 days'), ('b', '/running', now(), null)""").update();
-        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, ""));
+        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "", false));
 
         jdbc.sql("update backup_status set every = '2 days', failed = now(), failure = 'full'")
                 .update();
-        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "full"));
+        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "full", false));
 
         jdbc.sql("update backup_status set every = '1 day'").update();
         assertThat(reader.read().backup().overdue()).isTrue();
+
+        jdbc.sql("update backup set losses = '{SPACE}' where name = 'a'").update();
+        assertThat(reader.read().backup().allIncomplete()).isTrue();
     }
 
     private static CatalogueServer read(KillablePostgres server, String user) {

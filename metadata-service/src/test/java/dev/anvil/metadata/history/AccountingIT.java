@@ -119,8 +119,7 @@ class AccountingIT {
 
         runBackgroundWork();
 
-        assertThat(service.bean(HistoryEviction.class).dropOldest(3 * size).getBytes())
-                .isEqualTo(3 * size);
+        assertThat(service.bean(HistoryEviction.class).dropOldest(3 * size)).isEqualTo(3 * size);
 
         assertThat(historyBytes(bucket)).isEqualTo(2 * size);
     }

@@ -27,8 +27,8 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.blob.DeletionHalt;
+import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.usage.BucketUsage;
-import dev.anvil.metadata.v1.DropOldestHistoryResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -412,12 +412,25 @@ class HistoryIT {
 
             DeletionHalt halt = new DeletionHalt(alone.catalogue.database);
             halt.noteSeenEpoch(halt.state().getEpoch() + 1);
-            assertThat(eviction.dropOldest(250))
+            assertThat(eviction.makeRoom(250, 1).getFreeSoon())
                     .as("while no shards are deleted")
-                    .isEqualTo(dropped(0, true));
+                    .isFalse();
             halt.resume();
+            assertThat(eviction.makeRoom(700, 601).getFreeSoon())
+                    .as("all history is too little")
+                    .isFalse();
+            SpaceReader space =
+                    new SpaceReader(alone.catalogue.database, new HistorySettings(Duration.ofDays(1), Duration.ZERO));
+            assertThat(space.read().getShortenedForSpace().getBuckets()).isZero();
+            assertThat(space.read().getHistoryBytes()).isEqualTo(600);
 
-            assertThat(eviction.dropOldest(250)).isEqualTo(dropped(300, false));
+            for (int gateway = 0; gateway < 3; gateway++) {
+                var _ = eviction.makeRoom(250, 1);
+            }
+            assertThat(space.read().getShortenedForSpace().getBuckets()).isOne();
+            assertThat(space.read().getShortenedForQuota().getBuckets()).isZero();
+            assertThat(space.read().getDeletedBytes())
+                    .isEqualTo(300 + space.read().getParityBytes());
             assertThat(alone.catalogue
                             .jdbc
                             .sql("select key from object_history")
@@ -432,7 +445,7 @@ class HistoryIT {
             eviction.makeRoomForDeletions();
             eviction.makeRoomForDeletions();
 
-            assertThat(eviction.dropOldest(1_000)).isEqualTo(dropped(300, true));
+            assertThat(eviction.dropOldest(1_000)).isEqualTo(300);
         }
     }
 
@@ -676,12 +689,5 @@ class HistoryIT {
                 .isThrownBy(call)
                 .extracting(ServiceFailure::refusal)
                 .isEqualTo(reason);
-    }
-
-    private static DropOldestHistoryResponse dropped(long bytes, boolean exhausted) {
-        return DropOldestHistoryResponse.newBuilder()
-                .setBytes(bytes)
-                .setExhausted(exhausted)
-                .build();
     }
 }

@@ -117,14 +117,14 @@ class KeptBlobsIT {
         HistoryEviction eviction =
                 new HistoryEviction(CATALOGUE.database, CATALOGUE.expiry, Optional.empty(), Optional.empty());
 
-        assertThat(eviction.dropOldest(1).getBytes()).isEqualTo(60);
+        assertThat(eviction.dropOldest(1)).isEqualTo(60);
         assertThat(CATALOGUE.reclaims()).contains(old).doesNotContain(recent, inHistory);
         assertThat(valueOf("losses", first)).isEqualTo("{SPACE}");
         assertThat(valueOf("losses", second)).isEqualTo("{}");
 
-        assertThat(eviction.dropOldest(1).getBytes()).isEqualTo(60);
+        assertThat(eviction.dropOldest(1)).isEqualTo(60);
         assertThat(CATALOGUE.reclaims()).contains(recent).doesNotContain(inHistory);
-        assertThat(eviction.dropOldest(1).getBytes()).isEqualTo(60);
+        assertThat(eviction.dropOldest(1)).isEqualTo(60);
         assertThat(CATALOGUE.reclaims()).contains(inHistory);
     }
 

@@ -21,7 +21,10 @@ public final class BackupSchedule implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
     private static final String NAME = "backup";
 
-    /** Also the pause after a failure, because each attempt may read the whole catalogue. */
+    /** A backup is also due when all others have become incomplete. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
+
+    /** The pause after a failure, because each attempt may read the whole catalogue. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
     private final DataFolder folder;
@@ -57,7 +60,7 @@ public final class BackupSchedule implements BackgroundTask.Work {
     public Duration run() throws InterruptedException {
         Duration pause = settings.every();
         try {
-            pause = createIfDue();
+            pause = Collections.min(List.of(createIfDue(), CHECK_INTERVAL));
             failure = Optional.empty();
         } catch (IOException | SQLException | RuntimeException e) {
             LOG.error("The backup has failed, and will be tried again", e);

@@ -81,7 +81,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 open.disk()
                         .map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node()))
                         .orElse(DriveView.UNKNOWN_DISK),
-                new DriveView.Space(status.usableBytes(), Math.max(0, status.usedBytes() - status.liveBytes())),
+                new DriveView.Space(status.usableBytes(), status.garbageBytes(), status.indexBytes()),
                 new DriveView.Details(folder(open), open.device(), problem(status), open.replaced()));
     }
 

@@ -46,7 +46,6 @@ class FullDrivesIT {
         new Tool(folder, Map.of()).run("umount", root.toString());
     }
 
-    /** The writer leaves the workers time, because these drives hold only the writes of a second. */
     @Test
     void historyYieldsItsSpaceBeforeAWriteIsRefused() {
         Map<String, String> settings = Map.of(
@@ -57,8 +56,6 @@ class FullDrivesIT {
             StoredObjects objects = new StoredObjects("full");
             // With parity, the drives hold 24 versions.
             for (int i = 0; i < 28; i++) {
-                Waiting.until(
-                        "the drives have space", FREED, () -> root.toFile().getUsableSpace() > 28 << 20);
                 objects.put(s3, "object", SIZE);
             }
             objects.allReadBack(s3, "after the oldest history was deleted");
@@ -67,6 +64,7 @@ class FullDrivesIT {
                             .output())
                     .as("most of the history remains")
                     .containsPattern("history +[2-4][0-9](\\.[0-9]+)? MiB");
+            assertThat(suite.anvil("status").output()).contains("Undo reaches back less far than configured");
         }
     }
 

@@ -7,6 +7,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.EventTargetStatus;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
@@ -135,9 +136,6 @@ public final class FindingCollector {
             // Each of the other checks would wait for the catalogue in vain.
             return;
         }
-        report.catalogue()
-                .forEach(server ->
-                        SpaceFindings.ofCatalogue(server, catalogue.isFull()).ifPresent(findings::add));
         attempt(findings, () -> addFailedRequests(findings));
         attempt(findings, () -> addHaltedDeletion(findings));
         attempt(findings, () -> addTasks(findings));
@@ -157,7 +155,12 @@ public final class FindingCollector {
         findings.addAll(NodeFindings.ofTasks(cluster));
         DriveSpace space = DriveSpace.of(NodeInfo.all(cluster));
         addMissingBackup(report, space, findings);
-        SpaceFindings.ofDrives(space, growth).ifPresent(findings::add);
+        report.catalogue()
+                .forEach(server -> SpaceFindings.ofCatalogue(server, catalogue.isFull(), space)
+                        .ifPresent(findings::add));
+        SpaceDescription description = facts.space();
+        findings.addAll(SpaceFindings.ofHistory(description));
+        SpaceFindings.ofDrives(space, description, growth).ifPresent(findings::add);
     }
 
     /** For the answers that cost the catalogue most, such as the samples of a whole hour. */

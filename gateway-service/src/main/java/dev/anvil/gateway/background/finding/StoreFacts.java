@@ -3,6 +3,7 @@ package dev.anvil.gateway.background.finding;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.EventTargetStatus;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.status.DrainDelays;
@@ -14,6 +15,8 @@ import java.util.List;
 public interface StoreFacts {
 
     ClusterView cluster();
+
+    SpaceDescription space();
 
     CountTasksResponse tasks();
 

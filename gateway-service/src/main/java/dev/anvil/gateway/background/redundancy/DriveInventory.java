@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * The facts about the drives that explain a counted result. Drives of decommissioned nodes are left out.
  *
  * @param missing the number of drives that cannot be read
- * @param nearlyFull the number of drives whose space is scarce
+ * @param nearlyFull the number of drives that have only their headroom left
  * @param disks the number of disks with drives that can be read
  * @param writableNodes the number of nodes that take new shards
  * @param unlinked the running nodes that lack a direct link to another one
@@ -50,7 +50,7 @@ record DriveInventory(
                 if (node.state() != NodeState.DECOMMISSIONED
                         && node.equals(view.nodesByDrive().get(drive.id()))) {
                     listed++;
-                    if (drive.readable() && drive.freeBytesAbove(DriveView.SCARCE_SHARE) <= 0) {
+                    if (drive.readable() && drive.bytesAboveHeadroom() <= 0) {
                         nearlyFull++;
                     }
                     drivesPerNode.merge(node.id(), 1, Integer::sum);

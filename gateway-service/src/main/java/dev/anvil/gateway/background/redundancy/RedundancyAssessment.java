@@ -310,6 +310,15 @@ final class RedundancyAssessment {
                     "Until the count is complete, Anvil assumes the worst case."));
         }
         servers.forEach(server -> addCatalogue(server, findings));
+        if (backup.allIncomplete()) {
+            findings.add(new Finding(
+                    Kind.NO_BACKUP,
+                    Severity.WARN,
+                    "No backup is complete",
+                    "A restore could lose objects: `anvil backup list` says why. A schedule creates one extra backup in"
+                            + " each interval, when restores are confirmed and repairs have ended. Otherwise run"
+                            + " `anvil backup create`."));
+        }
         if (!backup.failure().isEmpty()) {
             findings.add(new Finding(
                     Kind.BACKUP_FAILED,

@@ -18,6 +18,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.backend.catalogue.StagingBucketCatalogue;
+import dev.anvil.gateway.backend.cluster.HistorySpaceGuard;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
 import dev.anvil.gateway.operation.body.BodyDigests;
 import dev.anvil.gateway.operation.body.BodyStream;
@@ -97,6 +98,7 @@ public final class ObjectPut {
     private final CatalogueAvailability catalogue;
     private final StaleBucketRetry bucketRetry;
     private final QuotaGuard quotas;
+    private final HistorySpaceGuard space;
     private final DataKeyFactory dataKeys;
     private final Replicas replicas;
     private final PlacementViewSource views;
@@ -109,6 +111,7 @@ public final class ObjectPut {
             CatalogueAvailability catalogue,
             StaleBucketRetry bucketRetry,
             QuotaGuard quotas,
+            HistorySpaceGuard space,
             DataKeyFactory dataKeys,
             Replicas replicas,
             PlacementViewSource views,
@@ -119,6 +122,7 @@ public final class ObjectPut {
         this.catalogue = catalogue;
         this.bucketRetry = bucketRetry;
         this.quotas = quotas;
+        this.space = space;
         this.dataKeys = dataKeys;
         this.replicas = replicas;
         this.views = views;
@@ -258,9 +262,11 @@ public final class ObjectPut {
         if (withSha256) {
             computed.add(Algorithm.SHA256);
         }
+        long expectedBytes = content.length().orElse(1);
+        space.makeRoom(expectedBytes);
         try (BodyStream body = content.opener().apply(computed);
                 InputStream metered = quotas.meter(bucket, content.length().orElse(0), body)) {
-            BlobLayout blob = writeBlob(metered, dataKey);
+            BlobLayout blob = writeBlob(metered, expectedBytes, dataKey);
             BodyDigests digests = blob == null ? body.digests() : verify(body, blob, dataKey != null);
             List<StoredChecksum> checksums = content.storedChecksums().stream()
                     .sorted()
@@ -277,7 +283,8 @@ public final class ObjectPut {
     }
 
     /** Returns when the shards are durable. Empty content has no blob. */
-    private @Nullable BlobLayout writeBlob(InputStream body, @Nullable NewDataKey dataKey) throws IOException {
+    private @Nullable BlobLayout writeBlob(InputStream body, long expectedBytes, @Nullable NewDataKey dataKey)
+            throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(new LimitedInputStream(
                 body,
                 MAX_BYTES,
@@ -299,7 +306,7 @@ public final class ObjectPut {
         } catch (TooFewDrivesException e) {
             // The affected drives are named only in the log, because gRPC clients receive this message.
             throw e.isOutOfSpace() || view.isFull()
-                    ? RefusalReason.STORAGE_FULL.failure("the drives are full", e)
+                    ? space.refusal(expectedBytes, e)
                     : RefusalReason.TOO_FEW_DRIVES.failure(
                             "too few drives are available for the object: try again later", e);
         }

@@ -9,6 +9,7 @@ import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.Role;
+import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.TaskCount;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
@@ -19,6 +20,7 @@ import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.LastBackup;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.model.redundancy.RedundancyReport.Repair;
@@ -26,6 +28,7 @@ import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.status.DrainDelays;
+import dev.anvil.status.DriveSpace;
 import dev.anvil.status.EnumWords;
 import dev.anvil.status.TrafficStatistics;
 import dev.anvil.testkit.Checkout;
@@ -54,6 +57,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     private final List<Finding> own = new ArrayList<>();
     private final List<Mute> mutes = new ArrayList<>();
     private List<Finding> shared = List.of();
+    private final SpaceDescription.Builder space = SpaceDescription.newBuilder();
     private BooleanSupplier halted = () -> false;
     private Optional<String> outage = Optional.empty();
     private final FindingCollector collector =
@@ -135,7 +139,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 .setCount(1)
                 .build());
         halted = () -> true;
-        services = List.of(storage("up", "read-only", 90), storage("up", "unreachable", 90));
+        services = List.of(storage("up", "read-only", 99), storage("up", "unreachable", 99));
         assertThat(kinds())
                 .containsExactly(
                         Kind.DRIVES_UNREACHABLE,
@@ -192,6 +196,41 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
         assertThat(collector.collect())
                 .extracting(Finding::title)
                 .containsExactly("The drives will be full within 3 hours");
+    }
+
+    @Test
+    void aDriveWhoseSpaceCannotBeUsedDoesNotEndTheWarning() {
+        services = List.of(storage("up", "up", 95));
+        assertThat(kinds()).isEmpty();
+
+        services = List.of(storage("up", "up", 99), storage("up", "up", 0));
+        space.setRoomBytes(1).setUnusableBytes(99);
+        assertThat(collector.collect().getFirst().text())
+                .contains("only room for 1 B", "99 B of the free space cannot");
+    }
+
+    @Test
+    void historyThatWasDeletedForSpaceIsAProblemWithItsReach() {
+        space.getShortenedForQuotaBuilder().setBuckets(1);
+        assertThat(collector.collect()).hasSize(1).noneMatch(Finding::isProblem);
+
+        space.getShortenedForSpaceBuilder().setBuckets(2).setReachSeconds(3 * 3_600);
+        assertThat(collector.collect().getFirst())
+                .matches(Finding::isProblem)
+                .extracting(Finding::text)
+                .asString()
+                .contains("2 buckets", "covers 3 h");
+    }
+
+    @Test
+    void theDiskOfTheCatalogueIsNamedEarlyIfItFillsBeforeTheDrives() {
+        CatalogueServer server =
+                new CatalogueServer(List.of("regional"), "nas", "/data", 60L << 30, 40L << 30, 0, 0, List.of());
+
+        assertThat(SpaceFindings.ofCatalogue(server, false, new DriveSpace(20, 80, 100)))
+                .isPresent();
+        assertThat(SpaceFindings.ofCatalogue(server, false, new DriveSpace(80, 20, 100)))
+                .isEmpty();
     }
 
     @Test
@@ -330,6 +369,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 .addAllNodes(services)
                 .addAllDrainingDrives(draining)
                 .build();
+    }
+
+    @Override
+    public SpaceDescription space() {
+        return space.build();
     }
 
     @Override

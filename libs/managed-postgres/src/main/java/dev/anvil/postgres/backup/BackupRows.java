@@ -220,11 +220,28 @@ final class BackupRows implements AutoCloseable {
                 .findFirst();
     }
 
+    /**
+     * Returns whether no backup is complete, and a new one would be: a restore is confirmed, no repair runs, and no
+     * blob is unreadable, which gives its group a negative key. Clients can make backups incomplete, so this holds only
+     * once in an interval. They could otherwise displace all older backups.
+     */
+    boolean needsRetake() throws SQLException {
+        return !areDeletionsHalted() && session.isTrue("""
+                are_all_backups_incomplete() and (retaken between now() - every and now()) is not true
+                    and not exists (select from census_range where repairs > 0 or 0 > any (group_keys))
+                from backup_status""");
+    }
+
+    void noteRetake() throws SQLException {
+        session.execute("update backup_status set retaken = now()");
+    }
+
     /** The halt does not depend on the epochs of the drives, which reveal only a backup that is old enough. */
     void markRestored(BackupName name) throws SQLException {
         session.execute("update catalogue set halted_at = clock_timestamp(), seen_epoch = greatest(seen_epoch, epoch)");
         session.update("update backup set finished = started, tested = true where name = ?", name.value());
         describe(name, session);
+        session.execute("update backup_status set retaken = null");
         session.execute("update backup set losses = losses || 'RESTORE'::text where 'RESTORE' <> all (losses)");
     }
 

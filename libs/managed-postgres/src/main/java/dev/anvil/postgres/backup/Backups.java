@@ -77,7 +77,7 @@ public final class Backups {
                 return every;
             }
             Duration untilDue = rows.ageOfNewest(address).map(every::minus).orElse(Duration.ZERO);
-            if (untilDue.isPositive()) {
+            if (untilDue.isPositive() && !rows.needsRetake()) {
                 return untilDue;
             }
             BackupRows.Row created = BackupCreator.create(
@@ -88,6 +88,9 @@ public final class Backups {
                     keep,
                     step -> LOG.info("Backup: {}", step));
             LOG.info("A backup was created: {} {}", created.name(), String.join("; ", created.remarks()));
+            if (untilDue.isPositive()) {
+                rows.noteRetake();
+            }
             return every;
         }
     }

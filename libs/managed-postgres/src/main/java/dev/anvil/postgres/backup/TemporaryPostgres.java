@@ -2,7 +2,7 @@ package dev.anvil.postgres.backup;
 
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.server.EmbeddedPostgres;
-import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.Headroom;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,17 +33,16 @@ final class TemporaryPostgres implements AutoCloseable {
      */
     static long neededBytes(Path folder, long databaseBytes, List<Path> drives) throws IOException {
         Object fileSystem = Files.getAttribute(folder, "unix:dev");
-        long usedByDrives = 0;
+        long headroom = 0;
         for (Path drive : drives) {
             if (Files.isDirectory(drive) && fileSystem.equals(Files.getAttribute(drive, "unix:dev"))) {
-                usedByDrives += Stream.ofNullable(drive.toFile().listFiles())
+                headroom += Headroom.forDriveOf(Stream.ofNullable(drive.toFile().listFiles())
                         .flatMap(Stream::of)
                         .mapToLong(File::length)
-                        .sum();
+                        .sum());
             }
         }
-        long forDrives = Math.round(usedByDrives * DriveView.SCARCE_SHARE / (1 - DriveView.SCARCE_SHARE));
-        return 2 * databaseBytes + RESERVE_BYTES + forDrives;
+        return 2 * databaseBytes + RESERVE_BYTES + headroom;
     }
 
     /** Also stops the server that a killed process has left in the folder. */

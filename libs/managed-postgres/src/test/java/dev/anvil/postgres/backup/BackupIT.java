@@ -128,6 +128,14 @@ class BackupIT {
         }
         try (BackupRows rows = BackupRows.open(target)) {
             assertThat(rows.areDeletionsHalted()).isTrue();
+            rows.noteSchedule(Duration.ofDays(1));
+            assertThat(rows.needsRetake()).as("before the restore is confirmed").isFalse();
+            execute(target.regional(), "update catalogue set halted_at = null; update census_range set repairs = 1");
+            assertThat(rows.needsRetake()).as("during a repair").isFalse();
+            execute(target.regional(), "update census_range set repairs = 0");
+            assertThat(rows.needsRetake()).isTrue();
+            rows.noteRetake();
+            assertThat(rows.needsRetake()).as("twice in an interval").isFalse();
         }
     }
 

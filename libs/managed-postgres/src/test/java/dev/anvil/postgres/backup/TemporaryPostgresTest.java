@@ -16,6 +16,6 @@ class TemporaryPostgresTest {
         Files.write(drive.resolve("segment-00000001.log"), new byte[8_500]);
 
         assertThat(TemporaryPostgres.neededBytes(folder, 1, List.of(drive, folder.resolve("missing"))))
-                .isEqualTo(TemporaryPostgres.neededBytes(folder, 1, List.of()) + 1_500);
+                .isEqualTo(TemporaryPostgres.neededBytes(folder, 1, List.of()) + 170);
     }
 }

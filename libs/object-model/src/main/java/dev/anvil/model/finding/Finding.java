@@ -38,6 +38,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         CLOCKS_DIFFER,
         BACKUP_FAILED,
         NO_BACKUP,
+        HISTORY_SHORTENED,
         MASS_DELETION,
         CERTIFICATE,
         VAULT,

@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param time null if there is none
  * @param overdue whether the next backup, or the first, has not finished one interval after it was due
  * @param failure why the last attempt has failed; empty if it has not
+ * @param allIncomplete whether there are backups, but none of them is complete
  */
-public record LastBackup(@Nullable Instant time, String place, boolean overdue, String failure) {
-    public static final LastBackup NONE = new LastBackup(null, "", false, "");
+public record LastBackup(@Nullable Instant time, String place, boolean overdue, String failure, boolean allIncomplete) {
+    public static final LastBackup NONE = new LastBackup(null, "", false, "", false);
 
     public boolean needsAttention() {
         return overdue || !failure.isEmpty();

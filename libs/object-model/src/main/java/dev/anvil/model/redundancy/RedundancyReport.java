@@ -105,11 +105,6 @@ public record RedundancyReport(
         return findings.stream().filter(Finding::isProblem).toList();
     }
 
-    /** Returns at most how many bytes of objects fit into this space, which must also hold their parity. */
-    public long objectBytesIn(long freeBytes) {
-        return scheme == null ? 0 : freeBytes / scheme.shards() * scheme.data();
-    }
-
     /** Returns the scheme, the summary and the weakest part in one line. */
     public String text() {
         return ((scheme == null ? "" : scheme + ". ") + summary + ". " + weakestPart).strip();

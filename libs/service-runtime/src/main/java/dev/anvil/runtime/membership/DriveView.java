@@ -19,19 +19,21 @@ public record DriveView(
         Details details) {
     public static final long UNKNOWN_DISK = 0;
 
-    /**
-     * With less free space than this share, history and replaced shards are deleted early. It must be sufficient for
-     * the writes that arrive until their space is free.
-     */
-    public static final double SCARCE_SHARE = 0.15;
+    /** Even a full drive does not copy a segment to gain less than this part of it. */
+    private static final int LASTING_GARBAGE_DIVISOR = 20;
 
     /**
      * The space that new shards can use.
      *
      * @param usableBytes this drive's part of the free space above the reserve
      * @param deadBytes the part of the used bytes that compaction can free
+     * @param indexBytes the size of the drive's index, which is not part of the used bytes
      */
-    public record Space(long usableBytes, long deadBytes) {}
+    public record Space(long usableBytes, long deadBytes, long indexBytes) {
+        public Space(long usableBytes, long deadBytes) {
+            this(usableBytes, deadBytes, 0);
+        }
+    }
 
     /**
      * Where the drive is and what is wrong with it. Empty texts are unknown. Long ones are cut, because they are part
@@ -75,12 +77,23 @@ public record DriveView(
                 Details.NONE);
     }
 
-    /**
-     * Returns by how much the free bytes, with those that compaction can free, exceed a share of the space; negative if
-     * they are fewer. The space is what Anvil uses plus what it could still use, without the files of other programs.
-     */
-    public long freeBytesAbove(double share) {
-        return space.usableBytes() + space.deadBytes() - Math.round(share * (usedBytes + space.usableBytes()));
+    public long headroom() {
+        return Headroom.forDriveOf(usedBytes + space.usableBytes());
+    }
+
+    /** Returns the usable bytes, with those that compaction is certain to free before the drive is full. */
+    public long freeBytes() {
+        return space.usableBytes() + Math.max(0, space.deadBytes() - usedBytes / LASTING_GARBAGE_DIVISOR);
+    }
+
+    /** Is negative if the drive is nearly full. */
+    public long bytesAboveHeadroom() {
+        return freeBytes() - headroom();
+    }
+
+    /** Drains and rebalancing plan with a second headroom, so that the writes beside them do not cost history. */
+    public long bytesForMoves() {
+        return bytesAboveHeadroom() - headroom();
     }
 
     public DriveView asReadOnly() {

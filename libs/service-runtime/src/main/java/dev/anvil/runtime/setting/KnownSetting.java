@@ -372,7 +372,7 @@ public enum KnownSetting {
     ANVIL_HISTORY_RETENTION(TASKS, "M U", SHARED, "`24h`", """
             How long buckets keep deleted and overwritten objects, unless they have a setting of their own. With
             `0s` they are removed within seconds"""),
-    ANVIL_RECLAIM_DELAY(TASKS, "M W U", SHARED, "`30s`", """
+    ANVIL_RECLAIM_DELAY(TASKS, "M U", SHARED, "`30s`", """
             The time between the end of a version's history and the deletion of its content, for requests that
             are still reading it. It starts again while a gateway continues to read"""),
     ANVIL_COMMIT_AGE(TASKS, "M U", SHARED, "`24h`", """

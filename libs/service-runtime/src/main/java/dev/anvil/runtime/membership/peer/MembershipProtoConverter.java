@@ -112,6 +112,7 @@ public final class MembershipProtoConverter {
                 .setReadable(drive.readable())
                 .setDiskId(drive.diskId())
                 .setUsableBytes(drive.space().usableBytes())
+                .setIndexBytes(drive.space().indexBytes())
                 .setDeadBytes(drive.space().deadBytes())
                 .setFolder(drive.details().folder())
                 .setDevice(drive.details().device())
@@ -129,7 +130,7 @@ public final class MembershipProtoConverter {
                 drive.getWritable(),
                 drive.getReadable(),
                 drive.getDiskId(),
-                new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes()),
+                new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes(), drive.getIndexBytes()),
                 new DriveView.Details(
                         drive.getFolder(),
                         drive.getDevice(),

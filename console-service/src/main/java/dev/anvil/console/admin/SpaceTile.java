@@ -1,0 +1,18 @@
+package dev.anvil.console.admin;
+
+import dev.anvil.client.AdminClient;
+import dev.anvil.client.StoreHealth;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.SpaceFormatter;
+
+/** The texts of the tile about the space. They are empty while the store does not answer. */
+record SpaceTile(boolean almostFull, String room, String use) {
+    static SpaceTile of(DriveSpace space, AdminClient server) {
+        return StoreHealth.space(server)
+                .map(use -> new SpaceTile(
+                        space.isAlmostFull(use.getUnusableBytes()),
+                        "Room for " + SpaceFormatter.room(use) + ". " + SpaceFormatter.limits(use),
+                        SpaceFormatter.use(use)))
+                .orElseGet(() -> new SpaceTile(space.isAlmostFull(0), "", ""));
+    }
+}

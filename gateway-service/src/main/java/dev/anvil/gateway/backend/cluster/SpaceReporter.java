@@ -1,0 +1,86 @@
+package dev.anvil.gateway.backend.cluster;
+
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
+import dev.anvil.admin.v1.GetSpaceRequest;
+import dev.anvil.admin.v1.SpaceDescription;
+import dev.anvil.admin.v1.SpaceDescriptionOrBuilder;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
+import dev.anvil.model.DriveId;
+import dev.anvil.placement.PlacementView;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import io.grpc.Channel;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Combines what the catalogue and the drives know about the space. */
+@Component
+public final class SpaceReporter implements Supplier<SpaceDescription> {
+    /** The result is kept, because it takes a noticeable time for thousands of drives. */
+    private record Rooms(PlacementView drives, Map<DriveId, Long> free, Room large, Room small) {}
+
+    private final Supplier<ClusterView> views;
+    private final PlacementViewSource placement;
+    private final CensusCatalogueBlockingStub census;
+    private @Nullable Rooms latest;
+
+    SpaceReporter(Supplier<ClusterView> views, PlacementViewSource placement, Channel metadata) {
+        this.views = views;
+        this.placement = placement;
+        this.census = CensusCatalogueGrpc.newBlockingStub(metadata);
+    }
+
+    @Override
+    public SpaceDescription get() {
+        SpaceDescription counted = callWithRetries(() -> census.getSpace(GetSpaceRequest.getDefaultInstance()));
+        ClusterView view = views.get();
+        long used = sum(view, DriveView::usedBytes);
+        long shards = used - sum(view, drive -> drive.space().deadBytes());
+        // The catalogue also counts shards that are missing, or that the drives have not reported yet.
+        double scale = counted.getEstimated() || shardBytes(counted) > shards
+                ? (double) shards / Math.max(1, shardBytes(counted))
+                : 1;
+        SpaceDescription.Builder space = counted.toBuilder()
+                .setObjectBytes((long) (scale * counted.getObjectBytes()))
+                .setHistoryBytes((long) (scale * counted.getHistoryBytes()))
+                .setParityBytes((long) (scale * counted.getParityBytes()))
+                .setDeletedBytes((long) (scale * counted.getDeletedBytes()));
+        Rooms rooms = rooms(placement.current(), Room.freeBytes(view, NodeState::mayAnswer, DriveView::freeBytes));
+        Room room = rooms.large();
+        // Garbage adds to the room, but is not shown as free.
+        long garbage = sum(view, drive -> drive.freeBytes() - drive.space().usableBytes());
+        return space.setGarbageBytes(Math.max(0, used - shardBytes(space)))
+                .setIndexBytes(sum(view, drive -> drive.space().indexBytes()))
+                .setRoomBytes(room.objectBytes())
+                .setWeakRoomBytes(room.objectBytes() - room.protectedBytes())
+                .setUnusableBytes(Math.max(0, room.unusableBytes() - garbage))
+                .setRoomForSmallBytes(rooms.small().objectBytes())
+                .build();
+    }
+
+    private synchronized Rooms rooms(PlacementView drives, Map<DriveId, Long> free) {
+        if (latest == null || !latest.drives().equals(drives) || !latest.free().equals(free)) {
+            latest = new Rooms(drives, free, Room.forLargeObjects(drives, free), Room.forSmallObjects(drives, free));
+        }
+        return latest;
+    }
+
+    private static long shardBytes(SpaceDescriptionOrBuilder space) {
+        return space.getObjectBytes() + space.getHistoryBytes() + space.getParityBytes() + space.getDeletedBytes();
+    }
+
+    private static long sum(ClusterView view, ToLongFunction<DriveView> bytes) {
+        return view.nodes(NodeRole.STORAGE).stream()
+                .filter(node -> !node.state().isWorseThan(NodeState.DOWN))
+                .flatMap(node -> node.drives().stream())
+                .mapToLong(bytes)
+                .sum();
+    }
+}

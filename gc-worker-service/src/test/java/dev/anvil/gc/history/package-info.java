@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gc.history;
-
-import org.jspecify.annotations.NullMarked;
