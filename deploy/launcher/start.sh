@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086  # ANVIL_JAVA_OPTS is a list of options.
 # For the script `anvil`: starts the programs that build.sh has built.
 app=$root/standalone/target/app
-server_options=("@$root/standalone/jvm-options")
+server_options=("@$root/standalone/jvm-options" "-Djava.library.path=$app/native")
 # Huge pages for the heap and the compiled code make small requests cheaper. Only the JVM for Linux has this option.
 if [[ $OSTYPE == linux* ]]; then server_options+=(-XX:+UseTransparentHugePages -Xlog:pagesize=off); fi
 
@@ -64,6 +64,9 @@ unpack() {
         else
             rm -rf "$app" "$app.new"
             "$jdk/bin/java" -Djarmode=tools -jar "$1" extract --destination "$app.new" >/dev/null 9>&-
+            # Otherwise, every start would unpack RocksDB into /tmp.
+            mkdir "$app.new/native"
+            (cd "$app.new/native" && "$jdk/bin/jar" xf ../lib/rocksdbjni-*.jar librocksdbjni-linux{64,-aarch64}.so 9>&-)
             echo "$checksum" >"$app.new/.unpacked"
             mv "$app.new" "$app"
         fi

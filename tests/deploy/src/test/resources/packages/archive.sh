@@ -1,4 +1,5 @@
 # The archive: unpacked and used by a user without further rights.
+mount -o remount,noexec /tmp
 useradd --create-home stranger
 cat >/home/stranger/first <<'END'
 tar -xzf /release/anvil-*-linux-*.tar.gz
@@ -21,6 +22,9 @@ cd anvil-*/
 ./anvil down --data anvil-data
 ./anvil up --detach
 grep -q services.aot "/proc/$(cat anvil-data/anvil.pid)/maps"
+grep -q app/native/librocksdbjni "/proc/$(cat anvil-data/anvil.pid)/maps"
+# RocksDB is included once, and only for this platform.
+[ "$(cat app/native/librocksdbjni-* app/lib/rocksdbjni-* | gzip | wc -c)" -lt 10000000 ]
 ./anvil object get photos/version - --data anvil-data | cmp - VERSION
 ./anvil status --data anvil-data
 ./anvil down --data anvil-data

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.storage.engine.index;
+
+import org.jspecify.annotations.NullMarked;
