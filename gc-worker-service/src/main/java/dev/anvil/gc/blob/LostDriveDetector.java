@@ -51,11 +51,7 @@ public final class LostDriveDetector {
             // The peers of the cluster are not known yet.
             return false;
         }
-        return view.nodeOf(drive)
-                .filter(node -> node.state().mayAnswer())
-                .flatMap(node -> find(node, drive))
-                .filter(DriveView::readable)
-                .isEmpty();
+        return announced(view, drive).filter(DriveView::readable).isEmpty();
     }
 
     /** Returns the lost drives among those that the cluster knows. */
@@ -117,7 +113,13 @@ public final class LostDriveDetector {
         Instant lostSince = since.isAfter(now) ? now : since;
         Instant start =
                 absentSince.merge(drive, lostSince, (known, reported) -> reported.isBefore(known) ? reported : known);
-        return start.plus(maxAbsence).isBefore(now);
+        // Loading suspends the verdict but not the clock, or a drive that fails at each attempt would never be lost.
+        return start.plus(maxAbsence).isBefore(now)
+                && announced(views.get(), drive).filter(DriveView::isPresent).isEmpty();
+    }
+
+    private static Optional<DriveView> announced(ClusterView view, DriveId drive) {
+        return view.nodeOf(drive).filter(node -> node.state().mayAnswer()).flatMap(node -> find(node, drive));
     }
 
     private static Optional<DriveView> find(NodeView node, DriveId drive) {

@@ -28,6 +28,7 @@ class CensusDriverTest {
     private final List<DriveId> available = new ArrayList<>();
     private final Set<DriveId> failed = new HashSet<>();
     private final Set<DriveId> inMaintenance = new HashSet<>();
+    private final Set<DriveId> loading = new HashSet<>();
     private final Set<DriveId> declaredLost = new HashSet<>();
     private final Map<DriveId, Instant> lostSince = new HashMap<>();
     private final Map<DriveId, DriveId> replaced = new HashMap<>();
@@ -73,6 +74,29 @@ class CensusDriverTest {
         assertThat(lostAfter(ABSENCE.minusSeconds(1))).isEmpty();
         failed.add(wavering);
         assertThat(lostAfter(Duration.ofSeconds(10))).isEmpty();
+    }
+
+    @Test
+    void loadingDriveIsNeitherReadableNorLostUntilItStopsLoading() {
+        DriveId drive = drives(6).getFirst();
+        failed.add(drive);
+        loading.add(drive);
+        driver.run();
+        assertThat(lostAfter(ABSENCE.multipliedBy(10))).isEmpty();
+        assertThat(census.reports.getLast().byId()).doesNotContainKey(drive);
+
+        loading.clear();
+        assertThat(lostAfter(Duration.ZERO)).containsExactly(drive);
+    }
+
+    @Test
+    void driveThatWasLoadingWhenItsNodeFailedIsLost() {
+        DriveId drive = drives(6).getFirst();
+        failed.add(drive);
+        loading.add(drive);
+        nodeState = NodeState.DOWN;
+        driver.run();
+        assertThat(lostAfter(ABSENCE.plusSeconds(1))).contains(drive);
     }
 
     /** The cluster view omits a node that has been silent for ten minutes. */
@@ -175,7 +199,7 @@ class CensusDriverTest {
                         !failed.contains(id),
                         DriveView.UNKNOWN_DISK,
                         new DriveView.Space(1 << 30, 0),
-                        new DriveView.Details("", "", "", Optional.ofNullable(replaced.get(id)))))
+                        new DriveView.Details("", "", "", Optional.ofNullable(replaced.get(id)), loading.contains(id))))
                 .toList();
         NodeView node = new NodeView(
                 NodeId.create(), NodeRole.STORAGE, new HostPort("127.0.0.1", 1), "", nodeState, now, drives, false);

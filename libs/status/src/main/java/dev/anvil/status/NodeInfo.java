@@ -33,7 +33,7 @@ public record NodeInfo(
         long capacityBytes,
         long usedBytes,
         List<Drive> drives) {
-    /** The state of a node, from the best to the worst, and two further ones of drives. */
+    /** The state of a node, from the best to the worst, and three further ones of drives. */
     public enum State {
         UP,
         DRAINING,
@@ -45,6 +45,7 @@ public record NodeInfo(
         /** A state of a later release. */
         UNKNOWN,
         READ_ONLY,
+        LOADING,
         UNREACHABLE;
 
         public static State of(Node service) {
@@ -76,7 +77,7 @@ public record NodeInfo(
      * A drive of a node. The drives of a node that is not up have the state of the node.
      *
      * @param folder the path on the machine of the node; empty if unknown, like the device
-     * @param problem why the drive is not writable, as its node reports it
+     * @param problem why the drive is not writable, its progress in loading, or its warnings
      * @param freeBytes this drive's part of the free space of its disk, without the reserve
      * @param disk equal for drives on the same disk
      */
@@ -95,12 +96,13 @@ public record NodeInfo(
 
         static Drive of(dev.anvil.admin.v1.Drive drive, boolean unreachable, boolean draining) {
             State usable = draining ? State.DRAINING : drive.getWritable() ? State.UP : State.READ_ONLY;
+            State absent = drive.getLoading() ? State.LOADING : State.DOWN;
             return new Drive(
                     drive.getDriveId(),
                     drive.getFolder(),
                     drive.getDevice(),
                     drive.getDiskId() == 0 ? drive.getDriveId() : Long.toHexString(drive.getDiskId()),
-                    !drive.getReadable() ? State.DOWN : unreachable ? State.UNREACHABLE : usable,
+                    !drive.getReadable() ? absent : unreachable ? State.UNREACHABLE : usable,
                     drive.getProblem(),
                     drive.getCapacityBytes(),
                     drive.getUsedBytes(),
@@ -137,8 +139,9 @@ public record NodeInfo(
         }
 
         Drive withNodeState(State nodeState) {
-            // A running node does not hide that its drive has failed.
-            boolean keepsState = nodeState == State.UP || (state == State.DOWN && READABLE.contains(nodeState));
+            // A running node does not hide that its drive has failed or is loading.
+            boolean isAbsent = state == State.DOWN || state == State.LOADING;
+            boolean keepsState = nodeState == State.UP || (isAbsent && READABLE.contains(nodeState));
             return keepsState
                     ? this
                     : new Drive(driveId, folder, device, disk, nodeState, problem, capacityBytes, usedBytes, freeBytes);

@@ -23,7 +23,7 @@ final class DuplicateDriveResolver {
         int driveCount = 0;
         for (NodeEntry entry : entries) {
             for (DriveView drive : entry.announcement().drives()) {
-                owners.merge(drive.id(), new Claim(entry, drive.readable()), Claim::preferred);
+                owners.merge(drive.id(), new Claim(entry, drive.isPresent()), Claim::preferred);
                 driveCount++;
             }
         }
@@ -33,9 +33,9 @@ final class DuplicateDriveResolver {
         return entries.stream().map(entry -> without(entry, owners)).toList();
     }
 
-    private record Claim(NodeEntry entry, boolean readable) {
+    private record Claim(NodeEntry entry, boolean present) {
         private boolean isServed() {
-            return readable && entry.state() == NodeState.UP;
+            return present && entry.state() == NodeState.UP;
         }
 
         Claim preferred(Claim other) {

@@ -514,19 +514,19 @@ final class RegistryState {
     }
 
     /**
-     * Returns the readable drives. A node does not claim a drive that is missing or unreadable, because the disk may
-     * have been moved to another node.
+     * Returns the drives that are present. A node does not claim a drive that is missing or broken, because the disk
+     * may have been moved to another node.
      */
     private static Set<DriveId> served(Announcement announcement) {
         return announcement.drives().stream()
-                .filter(DriveView::readable)
+                .filter(DriveView::isPresent)
                 .map(DriveView::id)
                 .collect(Collectors.toSet());
     }
 
     private static void requireUnshared(Announcement known, Announcement announcement, Set<DriveId> drives) {
         for (DriveView drive : known.drives()) {
-            if (drive.readable() && drives.contains(drive.id())) {
+            if (drive.isPresent() && drives.contains(drive.id())) {
                 throw new AnnouncementRefusedException(
                         Reason.CLAIMED_TWICE,
                         "drive " + drive.id() + " is in use by the running node " + known.node() + " at "

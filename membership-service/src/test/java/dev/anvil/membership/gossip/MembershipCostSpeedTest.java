@@ -103,7 +103,7 @@ class MembershipCostSpeedTest {
 
     private static List<NodeEntry> servicesOfANode() {
         String process = NodeId.create().toString();
-        DriveView.Details details = new DriveView.Details("/mnt/drive-10", "/dev/sda1", "", Optional.empty());
+        DriveView.Details details = new DriveView.Details("/mnt/drive-10", "/dev/sda1", "", Optional.empty(), false);
         List<DriveView> drives = Stream.generate(() -> new DriveView(
                         DriveId.create(),
                         4 * TERABYTE,

@@ -80,7 +80,7 @@ final class ReadinessWaiter {
         return writable >= expected
                 ? Optional.empty()
                 : Optional.of("WARNING: only " + writable + " of " + expected
-                        + " drives accept data; the others are missing, full or broken, see anvil.log");
+                        + " drives accept data; the others are loading, missing, full or broken, see `anvil status`");
     }
 
     private static String reason(UpSettings settings) {

@@ -65,7 +65,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 false,
                 DriveView.UNKNOWN_DISK,
                 new DriveView.Space(0, 0),
-                new DriveView.Details(folder(refused), "", refused.problem(), Optional.empty()));
+                new DriveView.Details(folder(refused), "", refused.problem(), Optional.empty(), false));
     }
 
     private DriveView view(LocalDrive.Open open, List<Disk> disks) {
@@ -82,7 +82,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                         .map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node()))
                         .orElse(DriveView.UNKNOWN_DISK),
                 new DriveView.Space(status.usableBytes(), status.garbageBytes(), status.indexBytes()),
-                new DriveView.Details(folder(open), open.device(), problem(status), open.replaced()));
+                new DriveView.Details(folder(open), open.device(), problem(status), open.replaced(), false));
     }
 
     private static String folder(LocalDrive drive) {

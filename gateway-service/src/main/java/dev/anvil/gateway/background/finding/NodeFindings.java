@@ -143,19 +143,16 @@ final class NodeFindings {
                             "No other node reaches the drives of node " + node.label(),
                             "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address."));
         }
-        node.drives().stream()
-                .filter(drive -> drive.state() == NodeInfo.State.DOWN)
-                .forEach(drive -> findings.add(new Finding(
-                        Kind.DRIVE_FAILED,
-                        subject + ":" + drive.location(),
-                        drive.isBeingReplaced() ? Severity.WARN : Severity.BAD,
-                        "Drive " + node.nameOf(drive) + " of " + node.label()
-                                + (drive.isBeingReplaced() ? " is being replaced" : " has failed"),
-                        (drive.isBeingReplaced()
-                                        ? "Mount an empty disk at " + drive.location() + "."
-                                        : problemOf(drive))
-                                + risk,
-                        "/admin/cluster/drives/" + drive.driveId())));
+        for (NodeInfo.Drive drive : node.drives()) {
+            conditionOf(drive, risk)
+                    .ifPresent(condition -> findings.add(new Finding(
+                            condition.kind(),
+                            subject + ":" + drive.location(),
+                            condition.severity(),
+                            "Drive " + node.nameOf(drive) + " of " + node.label() + " " + condition.predicate(),
+                            condition.advice(),
+                            "/admin/cluster/drives/" + drive.driveId())));
+        }
         List<NodeInfo.Drive> full = node.drives().stream()
                 .filter(drive -> drive.state() == NodeInfo.State.READ_ONLY)
                 .toList();
@@ -169,6 +166,38 @@ final class NodeFindings {
                     problemOf(full.getFirst())
                             + " Objects can still be read and deleted. Free some space, or add drives."));
         }
+    }
+
+    private record DriveCondition(Kind kind, Severity severity, String predicate, String advice) {}
+
+    private static Optional<DriveCondition> conditionOf(NodeInfo.Drive drive, String risk) {
+        return switch (drive.state()) {
+            case DOWN ->
+                Optional.of(
+                        drive.isBeingReplaced()
+                                ? new DriveCondition(
+                                        Kind.DRIVE_FAILED,
+                                        Severity.WARN,
+                                        "is being replaced",
+                                        "Mount an empty disk at " + drive.location() + "." + risk)
+                                : new DriveCondition(
+                                        Kind.DRIVE_FAILED, Severity.BAD, "has failed", problemOf(drive) + risk));
+            case LOADING ->
+                Optional.of(new DriveCondition(
+                        Kind.DRIVE_LOADING,
+                        Severity.WARN,
+                        "is " + drive.problem(),
+                        "It returns by itself. Do not replace it." + risk));
+            case UP ->
+                drive.problem().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new DriveCondition(
+                                Kind.DRIVE_WARNING,
+                                Severity.WARN,
+                                "has a warning",
+                                problemOf(drive) + " Check its disk, and run `anvil admin verify`."));
+            default -> Optional.empty();
+        };
     }
 
     private static String problemOf(NodeInfo.Drive drive) {

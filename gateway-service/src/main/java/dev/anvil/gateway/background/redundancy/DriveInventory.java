@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * The facts about the drives that explain a counted result. Drives of decommissioned nodes are left out.
  *
  * @param missing the number of drives that cannot be read
+ * @param loading how many of those are loading
  * @param nearlyFull the number of drives that have only their headroom left
  * @param disks the number of disks with drives that can be read
  * @param writableNodes the number of nodes that take new shards
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 record DriveInventory(
         int total,
         int missing,
+        int loading,
         int nearlyFull,
         int disks,
         int nodes,
@@ -41,6 +43,7 @@ record DriveInventory(
         Map<String, String> zones) {
     static DriveInventory of(ClusterView view) {
         int listed = 0;
+        int loading = 0;
         int nearlyFull = 0;
         Map<NodeId, Integer> drivesPerNode = new HashMap<>();
         Map<String, Boolean> failed = new HashMap<>();
@@ -50,11 +53,14 @@ record DriveInventory(
                 if (node.state() != NodeState.DECOMMISSIONED
                         && node.equals(view.nodesByDrive().get(drive.id()))) {
                     listed++;
+                    if (drive.details().loading() && node.state().mayAnswer()) {
+                        loading++;
+                    }
                     if (drive.readable() && drive.bytesAboveHeadroom() <= 0) {
                         nearlyFull++;
                     }
                     drivesPerNode.merge(node.id(), 1, Integer::sum);
-                    failed.merge(drive.details().folder(), !drive.readable(), Boolean::logicalAnd);
+                    failed.merge(drive.details().folder(), !drive.isPresent(), Boolean::logicalAnd);
                 }
             }
         }
@@ -64,6 +70,7 @@ record DriveInventory(
         return new DriveInventory(
                 total,
                 total - readable.size(),
+                loading,
                 nearlyFull,
                 (int) readable.stream().map(Member::disk).distinct().count(),
                 drivesPerNode.size(),
@@ -107,6 +114,10 @@ record DriveInventory(
     /** Returns whether a node has only one link left, so that the failure of its other end would isolate it. */
     boolean dependOnOneLink() {
         return unlinked.stream().anyMatch(node -> node.missingLinks() >= nodes - 2);
+    }
+
+    boolean areOnlyLoading() {
+        return loading > 0 && loading == missing;
     }
 
     boolean areOnOneDisk() {

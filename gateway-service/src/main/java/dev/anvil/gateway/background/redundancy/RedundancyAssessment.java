@@ -172,8 +172,11 @@ final class RedundancyAssessment {
         if (drives.dependOnOneLink()) {
             sentences.add(missingLinks());
         }
-        if (drives.missing() > 0) {
-            sentences.add(count(drives.missing(), "drive is", "drives are") + " missing");
+        if (drives.missing() > drives.loading()) {
+            sentences.add(count(drives.missing() - drives.loading(), "drive is", "drives are") + " missing");
+        }
+        if (drives.loading() > 0) {
+            sentences.add(count(drives.loading(), "drive is", "drives are") + " loading");
         }
         if (blobs.isCounting()) {
             sentences.add(countingProgress());
@@ -356,9 +359,7 @@ final class RedundancyAssessment {
                             Kind.OBJECTS_DEGRADED,
                             severity,
                             subject + " waiting for a missing drive",
-                            "If its node is down, start it. If the disk has died, mount an empty one in its place. Otherwise"
-                                    + " they are repaired after 30 minutes by default, or after an announced"
-                                    + " maintenance, but only if there are more drives than an object has shards."));
+                            adviceForAbsentDrives()));
                 case NO_TARGET ->
                     Optional.of(new Finding(
                             Kind.OBJECTS_DEGRADED,
@@ -485,6 +486,14 @@ final class RedundancyAssessment {
                     "The history and retention periods use the clock of the primary, so a failover would shift them."
                             + " Use NTP on all machines."));
         }
+    }
+
+    private String adviceForAbsentDrives() {
+        return drives.areOnlyLoading()
+                ? "They need no repair, and are complete again when the drive has loaded its index."
+                : "If its node is down, start it. If the disk has died, mount an empty one in its place. Otherwise"
+                        + " they are repaired after 30 minutes by default, or after an announced"
+                        + " maintenance, but only if there are more drives than an object has shards.";
     }
 
     private String missingLinks() {

@@ -161,6 +161,28 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void loadingDriveShowsItsProgressAndHasNotFailed() {
+        driveProblem = "rebuilding its index (37 %)";
+        for (String state : List.of("up", "draining")) {
+            Node.Builder node = storage(state, "down", 50).toBuilder();
+            node.getDrivesBuilder(0).setLoading(true);
+            services = List.of(node.build());
+            assertThat(kinds()).containsExactly(Kind.DRIVE_LOADING);
+            assertThat(collector.collect().getFirst().text())
+                    .contains("Drive drive-1 of node-1 is rebuilding its index (37 %)", "One more failure");
+        }
+    }
+
+    @Test
+    void warningOfAWorkingDriveIsAFinding() {
+        Node.Builder node = storage("up", "up", 50).toBuilder();
+        node.getDrivesBuilder(0).setProblem("a segment has unreadable areas");
+        services = List.of(node.build());
+        assertThat(kinds()).containsExactly(Kind.DRIVE_WARNING);
+        assertThat(collector.collect().getFirst().text()).contains("unreadable areas");
+    }
+
+    @Test
     void aDelayedDrainIsAFindingUntilItIsCancelled() {
         tasks.add(TaskCount.newBuilder()
                 .setType(TaskType.TASK_TYPE_DRAIN)

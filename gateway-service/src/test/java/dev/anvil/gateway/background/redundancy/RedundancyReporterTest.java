@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RedundancyReporterTest {
+    private boolean loading;
     private int nearlyFull;
     private ClusterView view = view(1, 6, false, 0);
     private GetCensusResponse blobs = counted(1, group(500, 2, 0, Condition.COMPLETE));
@@ -127,6 +128,18 @@ class RedundancyReporterTest {
         assertThat(reporter.report().warnings())
                 .extracting(Finding::title)
                 .containsExactly("Objects get less redundancy, because 4 drives are nearly full");
+    }
+
+    @Test
+    void loadingDrivesDoNotCountButNeedNoRepair() {
+        loading = true;
+        view = view(1, 6, false, 2);
+        blobs = counted(1, group(1, 0, 0, Condition.DRIVE_ABSENT));
+        expect(
+                State.DEGRADED,
+                "4+2. One more failure loses data. 1 object survives no further loss of a disk. 2 drives are loading.",
+                "BAD 1 object is waiting for a missing drive");
+        assertThat(reporter.report().warnings().getFirst().explanation()).contains("need no repair");
     }
 
     @Test
@@ -442,7 +455,7 @@ class RedundancyReporterTest {
                         works,
                         oneDisk ? 1 : 100L * node + i,
                         new DriveView.Space(100 - used, 0),
-                        new DriveView.Details("/drive-" + i, "", "", Optional.empty())));
+                        new DriveView.Details("/drive-" + i, "", "", Optional.empty(), loading && !works)));
             }
             all.add(new NodeView(
                     NodeId.create(),

@@ -21,6 +21,8 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         NODE_DOWN,
         MAINTENANCE,
         DRIVE_FAILED,
+        DRIVE_LOADING,
+        DRIVE_WARNING,
         DRIVES_UNREACHABLE,
         LINKS_MISSING,
         DRIVES_FULL,

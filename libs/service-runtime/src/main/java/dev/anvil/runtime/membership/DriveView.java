@@ -39,11 +39,12 @@ public record DriveView(
      * Where the drive is and what is wrong with it. Empty texts are unknown. Long ones are cut, because they are part
      * of every heartbeat.
      *
-     * @param problem why the drive is not writable
+     * @param problem why the drive is not writable, how far it has loaded, or the warnings of a drive that works
      * @param replaced the drive that was in this folder until the last start of the node
+     * @param loading whether the drive makes progress in loading or rebuilding its index, after which it is readable
      */
-    public record Details(String folder, String device, String problem, Optional<DriveId> replaced) {
-        public static final Details NONE = new Details("", "", "", Optional.empty());
+    public record Details(String folder, String device, String problem, Optional<DriveId> replaced, boolean loading) {
+        public static final Details NONE = new Details("", "", "", Optional.empty(), false);
         private static final int MAX_CHARACTERS = 300;
 
         public Details {
@@ -94,6 +95,11 @@ public record DriveView(
     /** Drains and rebalancing plan with a second headroom, so that the writes beside them do not cost history. */
     public long bytesForMoves() {
         return bytesAboveHeadroom() - headroom();
+    }
+
+    /** Returns whether the drive is readable, or will be when it has loaded. */
+    public boolean isPresent() {
+        return readable || details.loading();
     }
 
     public DriveView asReadOnly() {

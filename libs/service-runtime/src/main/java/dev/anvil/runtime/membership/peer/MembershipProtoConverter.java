@@ -117,6 +117,7 @@ public final class MembershipProtoConverter {
                 .setFolder(drive.details().folder())
                 .setDevice(drive.details().device())
                 .setProblem(drive.details().problem())
+                .setLoading(drive.details().loading())
                 .setReplacedDriveId(
                         drive.details().replaced().map(DriveId::toString).orElse(""))
                 .build();
@@ -137,7 +138,8 @@ public final class MembershipProtoConverter {
                         drive.getProblem(),
                         Optional.of(drive.getReplacedDriveId())
                                 .filter(id -> !id.isEmpty())
-                                .map(DriveId::parse)));
+                                .map(DriveId::parse),
+                        drive.getLoading()));
     }
 
     public static Role role(NodeRole role) {
