@@ -28,6 +28,12 @@ management:
       group:
         readiness:
           include: readinessState,drives,membership
+        # Ready, and no drive is loading its index.
+        rollout:
+          include: readinessState,drives,membership
+          status:
+            order: down,out-of-service,loading,up
+            http-mapping: { down: 503, out-of-service: 503, loading: 503 }
 
 logging:
   level:

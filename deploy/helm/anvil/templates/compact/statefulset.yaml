@@ -97,10 +97,15 @@ spec:
             - { name: management, containerPort: 20052 }
             - { name: gossip, containerPort: 7443, protocol: UDP }
           # No HTTP port answers before there is a primary, so a pod may wait a day for the others. It writes anvil.env
-          # at the end of its start.
+          # at the end of its start. An upgrade also waits while one of its drives is loading.
           startupProbe:
             exec:
-              command: [sh, -c, 'curl -fsS -o /dev/null "$HEALTH_URL" && test -e /data/anvil.env']
+              command:
+                - sh
+                - -c
+                - >-
+                  curl -fsS -o /dev/null "$HEALTH_URL" && test -e /data/anvil.env &&
+                  ! curl -sS "${HEALTH_URL%/*}/services" | grep -q LOADING
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 28800

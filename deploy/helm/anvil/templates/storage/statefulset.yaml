@@ -101,7 +101,8 @@ spec:
           ports:
             - { name: grpc, containerPort: 50071 }
             - { name: management, containerPort: 20072 }
-          {{- include "anvil.probes" $ | nindent 10 }}
+          {{- /* An upgrade must not stop the next pod while a drive of this one loads its index. */}}
+          {{- include "anvil.probes" $ | replace "health/readiness" "health/rollout" | nindent 10 }}
           resources: {{- include "anvil.storageResources" $v | nindent 12 }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }

@@ -2084,13 +2084,13 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 4
           readinessProbe:
-            httpGet: { path: /actuator/health/readiness, port: management }
+            httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 2
           resources:
             limits:
-              memory: 3Gi
+              memory: 2Gi
             requests:
               cpu: 500m
               memory: 1Gi

@@ -1253,7 +1253,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 4
           readinessProbe:
-            httpGet: { path: /actuator/health/readiness, port: management }
+            httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 2
@@ -1416,7 +1416,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 4
           readinessProbe:
-            httpGet: { path: /actuator/health/readiness, port: management }
+            httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 2
@@ -1579,7 +1579,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 4
           readinessProbe:
-            httpGet: { path: /actuator/health/readiness, port: management }
+            httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 2

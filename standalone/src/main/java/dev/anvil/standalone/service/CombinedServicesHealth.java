@@ -3,6 +3,8 @@ package dev.anvil.standalone.service;
 import dev.anvil.runtime.background.BackgroundTaskHealth;
 import dev.anvil.runtime.background.BackgroundTaskRegistry;
 import dev.anvil.standalone.meter.NodeTaskMetrics;
+import dev.anvil.storage.drive.DrivesHealth;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +28,9 @@ final class CombinedServicesHealth implements HealthIndicator {
     private static final String WARNING = "warning";
     private static final String BACKGROUND_TASKS = "backgroundTasks";
 
+    private static final List<Status> WORST_FIRST =
+            List.of(Status.DOWN, Status.OUT_OF_SERVICE, DrivesHealth.LOADING, Status.UP, Status.UNKNOWN);
+
     private final RunningServices services;
     private final Set<HostedService> siblings;
 
@@ -44,7 +49,7 @@ final class CombinedServicesHealth implements HealthIndicator {
                     .map(running -> status(running, name, health))
                     .orElse(Status.OUT_OF_SERVICE);
             health.withDetail(name, status.getCode());
-            if (!status.equals(Status.UP)) {
+            if (!status.equals(Status.UP) && !status.equals(DrivesHealth.LOADING)) {
                 health.down();
             }
         }
@@ -99,7 +104,6 @@ final class CombinedServicesHealth implements HealthIndicator {
     }
 
     private static Status worse(Status first, Status second) {
-        boolean healthy = first.equals(Status.UP) || first.equals(Status.UNKNOWN);
-        return healthy && !second.equals(Status.UNKNOWN) ? second : first;
+        return WORST_FIRST.indexOf(second) < WORST_FIRST.indexOf(first) ? second : first;
     }
 }

@@ -24,7 +24,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +35,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -98,7 +96,7 @@ public final class DriveChanges {
      * @param anyFolder whether the caller knows the cluster secret. Others can only choose among the disks that the
      * administrator of the machine has mounted, and learn nothing about other paths.
      */
-    public LocalDrive.Open add(Path folder, boolean anyFolder) {
+    public LocalDrive add(Path folder, boolean anyFolder) {
         return execute(folder, () -> {
             if (drives.in(folder).isPresent()) {
                 return takeUpAgain(folder);
@@ -181,26 +179,26 @@ public final class DriveChanges {
         return found;
     }
 
-    private LocalDrive.Open takeUpAgain(Path folder) throws IOException {
+    private LocalDrive takeUpAgain(Path folder) throws IOException {
         synchronized (lockOf(folder)) {
             LocalDrive present =
                     drives.in(folder).orElseThrow(() -> new DriveRefused(folder + " has just been removed"));
             if (!present.isBroken()) {
-                return requireOpen(present);
+                return requireAccepted(present);
             }
             var _ = checkAgain(present);
             endRelease(folder);
-            return requireOpen(reopen(present));
+            return requireAccepted(reopen(present));
         }
     }
 
-    private LocalDrive.Open addFolder(Path folder, Optional<DriveId> found) throws IOException {
+    private LocalDrive addFolder(Path folder, Optional<DriveId> found) throws IOException {
         Optional<Path> former = found.flatMap(this::folderOf);
         // The list comes first: after a crash, the next start then opens the folder.
         updateList(folders -> folders.add(folder));
         former.ifPresent(moved -> close(moved, "the drive has moved to " + folder));
         LocalDrive added = opener.reopen(folder, drives.node(), idsOutside(folder));
-        if (added instanceof LocalDrive.Open) {
+        if (!(added instanceof LocalDrive.Refused)) {
             drives.put(added);
             if (former.isPresent()) {
                 remove(former.get());
@@ -209,13 +207,13 @@ public final class DriveChanges {
         } else {
             updateList(folders -> folders.remove(folder));
         }
-        return requireOpen(added);
+        return requireAccepted(added);
     }
 
     private Optional<DriveId> check(Path folder, List<Path> planned, Path dataFolder) {
         DriveCandidate candidate = new DriveCandidate(folder);
-        List<Path> working = drives.open().stream()
-                .filter(open -> open.drive().status().failure().isEmpty())
+        List<Path> working = drives.all().stream()
+                .filter(drive -> !drive.hasFailed())
                 .map(LocalDrive::folder)
                 .toList();
         Optional<DriveId> found = candidate
@@ -229,11 +227,11 @@ public final class DriveChanges {
         return found;
     }
 
-    private static LocalDrive.Open requireOpen(LocalDrive drive) {
-        return switch (drive) {
-            case LocalDrive.Open open -> open;
-            case LocalDrive.Refused refused -> throw new DriveRefused(refused.problem());
-        };
+    private static LocalDrive requireAccepted(LocalDrive drive) {
+        if (drive instanceof LocalDrive.Refused refused) {
+            throw new DriveRefused(refused.problem());
+        }
+        return drive;
     }
 
     /** Closes the drive so that its disk can be unmounted. It returns when it is mounted or added again. */
@@ -258,7 +256,7 @@ public final class DriveChanges {
     }
 
     /**
-     * Does what is due for a drive that is broken or was removed.
+     * Does what is due for a drive that is broken, was removed, or has finished loading.
      *
      * @param mayRetry whether the pause after the last attempt to open it is over
      * @return whether this was such an attempt
@@ -272,6 +270,11 @@ public final class DriveChanges {
             if (isRemoved(drive)) {
                 remove(folder);
                 return false;
+            }
+            if (drive instanceof LocalDrive.Loading) {
+                replace(drive, opener.await(drive, Duration.ZERO));
+                opener.saveKnownDrives(drives);
+                return true;
             }
             if (released.containsKey(folder)
                     && new DriveCandidate(folder)
@@ -343,9 +346,9 @@ public final class DriveChanges {
 
     private void close(Path folder, String reason) {
         synchronized (lockOf(folder)) {
-            if (drives.in(folder).orElse(null) instanceof LocalDrive.Open open) {
-                corrupt.put(folder, open.drive().corrupt(Integer.MAX_VALUE));
-                drives.put(new LocalDrive.Refused(folder, open.knownId(), reason));
+            LocalDrive drive = drives.in(folder).orElse(null);
+            if (drive != null && !(drive instanceof LocalDrive.Refused)) {
+                replace(drive, new LocalDrive.Refused(folder, drive.knownId(), reason));
                 opener.release(folder);
                 LOG.warn("Drive released, so that its disk can be unmounted: {}: {}", folder, reason);
             }
@@ -355,30 +358,35 @@ public final class DriveChanges {
     private LocalDrive reopen(LocalDrive drive) {
         Path folder = drive.folder();
         LocalDrive reopened = opener.reopen(folder, drives.node(), idsOutside(folder));
-        if (drive instanceof LocalDrive.Open before) {
-            corrupt.put(folder, before.drive().corrupt(Integer.MAX_VALUE));
-        }
-        if (reopened instanceof LocalDrive.Open now) {
-            now.drive().quarantine(Objects.requireNonNullElse(corrupt.remove(folder), List.of()));
-        }
-        drives.put(reopened);
+        replace(drive, reopened);
         opener.saveKnownDrives(drives);
         return reopened;
     }
 
+    private void replace(LocalDrive drive, LocalDrive successor) {
+        if (drive instanceof LocalDrive.Open before) {
+            corrupt.put(drive.folder(), before.drive().corrupt(Integer.MAX_VALUE));
+        }
+        try {
+            if (successor instanceof LocalDrive.Open now && corrupt.containsKey(now.folder())) {
+                now.drive().quarantine(corrupt.get(now.folder()));
+                corrupt.remove(now.folder());
+            }
+        } finally {
+            // A drive whose index has just failed again must be listed too, so that it is reopened.
+            drives.put(successor);
+        }
+    }
+
     private Set<DriveId> idsOutside(Path folder) {
-        return drives.open().stream()
-                .filter(other -> !other.folder().equals(folder))
-                .map(LocalDrive.Open::id)
+        return drives.all().stream()
+                .filter(other -> !other.folder().equals(folder) && !(other instanceof LocalDrive.Refused))
+                .flatMap(other -> other.knownId().stream())
                 .collect(Collectors.toSet());
     }
 
-    /** A drive that has changed its place is also remembered for its former folder. */
     private Optional<Path> folderOf(DriveId id) {
-        return Stream.<LocalDrive>concat(drives.open().stream(), drives.all().stream())
-                .filter(drive -> drive.knownId().equals(Optional.of(id)))
-                .map(LocalDrive::folder)
-                .findFirst();
+        return Optional.ofNullable(drives.known().get(id)).map(LocalDrive::folder);
     }
 
     private Object lockOf(Path folder) {

@@ -8,7 +8,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Publishes the metrics of each drive. */
@@ -36,6 +35,9 @@ final class DriveMeters implements MeterBinder {
             gauge(registry, open, "anvil.storage.drive.live.bytes", DriveStatus::liveBytes);
             gauge(registry, open, "anvil.storage.drive.used.bytes", DriveStatus::usedBytes);
             gauge(registry, open, "anvil.storage.drive.usable.bytes", DriveStatus::usableBytes);
+            gauge(registry, open, "anvil.storage.drive.index.bytes", DriveStatus::indexBytes);
+            gauge(registry, open, "anvil.storage.drive.segments", DriveStatus::segments);
+            gauge(registry, open, "anvil.storage.drive.deletion.records", DriveStatus::deletionRecords);
             gauge(registry, open, "anvil.storage.drive.corruptions", DriveStatus::corruptions);
             gauge(registry, open, "anvil.storage.drive.quarantined", DriveStatus::quarantined);
             gauge(registry, open, "anvil.storage.drive.scrubbed.bytes", DriveStatus::scrubbedBytes);
@@ -50,18 +52,29 @@ final class DriveMeters implements MeterBinder {
                     "anvil.storage.drive.wiped.timestamp",
                     status -> status.wipedUntil().getEpochSecond());
         }
-        Stream.concat(drives.open().stream().map(LocalDrive.Open::id), drives.unavailable().keySet().stream())
-                .filter(known::add)
-                .forEach(id -> Gauge.builder(
-                                "anvil.storage.drive.failed", drives, localDrives -> failed(localDrives, id))
-                        .tag("drive", id.toString())
-                        .register(registry));
+        for (DriveId id : drives.known().keySet()) {
+            if (known.add(id)) {
+                stateGauge(registry, id, "anvil.storage.drive.failed", drive -> drive.hasFailed() ? 1 : 0);
+                stateGauge(registry, id, "anvil.storage.drive.loaded.ratio", DriveMeters::loadedRatio);
+            }
+        }
     }
 
-    private static double failed(LocalDrives drives, DriveId id) {
-        return drives.find(id)
-                .map(drive -> drive.status().failure().isPresent() ? 1.0 : 0.0)
-                .orElseGet(() -> drives.unavailable().containsKey(id) ? 1.0 : Double.NaN);
+    private static double loadedRatio(LocalDrive drive) {
+        return switch (drive) {
+            case LocalDrive.Open _ -> 1;
+            case LocalDrive.Loading loading -> Math.min(99, loading.load().percent()) / 100.0;
+            case LocalDrive.Refused _ -> 0;
+        };
+    }
+
+    private void stateGauge(MeterRegistry registry, DriveId id, String name, ToDoubleFunction<LocalDrive> value) {
+        Gauge.builder(name, drives, localDrives -> {
+                    LocalDrive drive = localDrives.known().get(id);
+                    return drive == null ? Double.NaN : value.applyAsDouble(drive);
+                })
+                .tag("drive", id.toString())
+                .register(registry);
     }
 
     private void gauge(MeterRegistry registry, LocalDrive.Open open, String name, ToDoubleFunction<DriveStatus> value) {

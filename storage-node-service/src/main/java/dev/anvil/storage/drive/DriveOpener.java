@@ -1,11 +1,14 @@
 package dev.anvil.storage.drive;
 
+import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.Drive;
+import dev.anvil.storage.engine.DriveSettings;
+import dev.anvil.storage.engine.DriveStatus;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
@@ -25,8 +28,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +46,9 @@ final class DriveOpener implements AutoCloseable {
 
     /** Reads of shards use the same account. */
     private static final int MAX_PERCENT_FOR_DIRECT_IO = 75;
+
+    /** Suffices for a full rotating disk, so that after a usual start the first objects get all of their shards. */
+    private static final Duration LOAD_WAIT = Duration.ofSeconds(15);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -121,11 +129,12 @@ final class DriveOpener implements AutoCloseable {
                                             + ", unlike at the other drives: mount a new disk for the missing drive"))
                             : open(claim, node, ids, missing));
         }
+        long deadline = System.nanoTime() + LOAD_WAIT.toNanos();
+        drives.replaceAll(drive -> await(drive, Duration.ofNanos(deadline - System.nanoTime())));
         requireOpenDrive(drives);
         LocalDrives all = new LocalDrives(
                 node, drives.stream().map(drive -> withKnownId(drive, ids)).toList());
         saveKnownDrives(all);
-        warnIfFilesMayRunOut(all);
         return all;
     }
 
@@ -156,24 +165,9 @@ final class DriveOpener implements AutoCloseable {
         return knownDrives.replacedBy(empty, found, settings.folders());
     }
 
-    private void warnIfFilesMayRunOut(LocalDrives drives) {
-        long limit = OpenFileLimit.ofProcess();
-        long segments = drives.open().stream()
-                .mapToLong(drive -> drive.drive().status().totalBytes())
-                .map(bytes -> bytes / settings.engine(bytes).segmentBytes())
-                .sum();
-        if (OpenFileLimit.isTooLow(limit, segments)) {
-            LOG.warn(
-                    "Open files may run out: the limit is {}, and full drives need {} of them; increase the limit"
-                            + " (ulimit -n, LimitNOFILE) or ANVIL_STORAGE_SEGMENT_SIZE",
-                    limit,
-                    segments);
-        }
-    }
-
     /**
-     * Saves the ids of the drives for the next start, when some of them may be unreadable. Also divides the heap and
-     * the space of shared file systems among the present drives.
+     * Saves the ids of the drives for the next start, when some of them may be unreadable. Also divides the space
+     * of shared file systems among the present drives.
      */
     synchronized void saveKnownDrives(LocalDrives drives) {
         List<Path> present = drives.folders();
@@ -241,7 +235,7 @@ final class DriveOpener implements AutoCloseable {
         release(folder);
         Set<DriveId> ids = new HashSet<>(others);
         try {
-            return withKnownId(open(claim(folder), node, ids, knownDrives.in(folder)), ids);
+            return withKnownId(await(open(claim(folder), node, ids, knownDrives.in(folder)), LOAD_WAIT), ids);
         } catch (StorageFailure | IOException e) {
             return withKnownId(refused(folder, Optional.empty(), e), ids);
         }
@@ -297,7 +291,7 @@ final class DriveOpener implements AutoCloseable {
         List<String> problems = new ArrayList<>();
         for (LocalDrive drive : drives) {
             switch (drive) {
-                case LocalDrive.Open _ -> {
+                case LocalDrive.Open _, LocalDrive.Loading _ -> {
                     return;
                 }
                 case LocalDrive.Refused refused -> problems.add(refused.problem());
@@ -396,32 +390,39 @@ final class DriveOpener implements AutoCloseable {
                         + " is a copy of another open drive: remove one of them");
             }
             String device = Files.getFileStore(folder).name();
-            Drive drive = Drive.open(
-                    directory,
-                    superblock,
-                    settings.engine(directory.totalBytes()),
-                    settings.scrub(),
-                    _ -> {},
-                    clock,
-                    random);
-            registerForClose(folder, drive);
+            Optional<Disk> disk = SharedFileSystemDetector.disk(folder);
+            Optional<DriveId> replaced = claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty();
+            DriveSettings engine = settings.engine(directory.totalBytes());
+            DriveLoad load = DriveLoad.start(String.valueOf(folder.getFileName()), clock, progress -> {
+                Drive drive = Drive.open(directory, superblock, engine, settings.scrub(), progress, clock, random);
+                return new LocalDrive.Open(folder, drive, disk, device, replaced);
+            });
+            registerForClose(folder, load);
             directories.put(folder, directory);
-            drive.status()
-                    .warnings()
-                    .forEach(warning -> LOG.warn("Drive warning: {} in {}: {}", superblock.drive(), folder, warning));
-            LOG.info(
-                    "Drive opened: {} in {}, {} shards",
-                    superblock.drive(),
-                    folder,
-                    drive.status().shards());
-            return new LocalDrive.Open(
-                    folder,
-                    drive,
-                    SharedFileSystemDetector.disk(folder),
-                    device,
-                    claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty());
+            return new LocalDrive.Loading(folder, superblock.drive(), load);
         } catch (IOException | RuntimeException e) {
             return refused(folder, knownId, e);
+        }
+    }
+
+    /** Returns what has become of a loading drive after at most this time. */
+    LocalDrive await(LocalDrive drive, Duration limit) {
+        if (!(drive instanceof LocalDrive.Loading(Path folder, DriveId id, DriveLoad load))) {
+            return drive;
+        }
+        try {
+            Optional<LocalDrive.Open> open = load.await(limit);
+            if (open.isEmpty()) {
+                LOG.warn("Drive continues to load in the background: {} in {}: {}", id, folder, load.describe());
+                return drive;
+            }
+            open.get().drive().rebuildReason().ifPresent(reason -> LOG.warn("Index rebuilt: {}: {}", folder, reason));
+            DriveStatus status = open.get().drive().status();
+            status.warnings().forEach(warning -> LOG.warn("Drive warning: {} in {}: {}", id, folder, warning));
+            LOG.info("Drive opened: {} in {}, {} shards", id, folder, status.shards());
+            return open.get();
+        } catch (CompletionException e) {
+            return refused(folder, Optional.of(id), Objects.requireNonNull(e.getCause()));
         }
     }
 
@@ -454,7 +455,7 @@ final class DriveOpener implements AutoCloseable {
         return superblock;
     }
 
-    private LocalDrive refused(Path folder, Optional<DriveId> id, Exception cause) {
+    private LocalDrive refused(Path folder, Optional<DriveId> id, Throwable cause) {
         release(folder);
         String problem = cause instanceof StorageFailure failure ? failure.message() : FailureMessage.of(cause);
         LOG.error("Drive rejected: {}: {}", folder, problem, cause instanceof StorageFailure ? null : cause);

@@ -23,6 +23,8 @@ import org.springframework.stereotype.Component;
  * and reinserted therefore serves again without a restart. A drive that keeps failing is tried less and less often.
  * Dead disks are released, and empty ones in their place are taken up: see {@link DriveChanges#maintain}.
  *
+ * <p>It also puts drives into service that have loaded in the background.
+ *
  * <p>Each attempt has a thread of its own, because a broken disk may hang.
  */
 @Component
@@ -69,8 +71,12 @@ final class DriveReopener {
             }
             Attempt last = attempts.get(drive.folder());
             Instant now = clock.instant();
-            if (!drive.isBroken() && !changes.isRemoved(drive)) {
-                if (last != null && last.next().plus(RESET_AFTER).isBefore(now)) {
+            boolean hasLoaded = drive instanceof LocalDrive.Loading loading
+                    && loading.load().isDone();
+            if (!hasLoaded && !drive.isBroken() && !changes.isRemoved(drive)) {
+                if (drive instanceof LocalDrive.Open
+                        && last != null
+                        && last.next().plus(RESET_AFTER).isBefore(now)) {
                     attempts.remove(drive.folder());
                 }
             } else {

@@ -4,11 +4,15 @@ import dev.anvil.storage.engine.DriveStatus;
 import java.time.Instant;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.stereotype.Component;
 
-/** Up while at least one drive accepts shards. The details contain the state of each drive. */
+/** Up while at least one drive accepts shards and none loads. The details contain the state of each drive. */
 @Component("drivesHealthIndicator")
-final class DrivesHealth implements HealthIndicator {
+public final class DrivesHealth implements HealthIndicator {
+    /** Is ignored by all groups of health checks except {@code rollout}, for which a rolling upgrade waits. */
+    public static final Status LOADING = new Status("LOADING");
+
     private final LocalDrives drives;
 
     DrivesHealth(LocalDrives drives) {
@@ -18,10 +22,16 @@ final class DrivesHealth implements HealthIndicator {
     @Override
     public Health health() {
         Health.Builder health = Health.down();
+        boolean anyLoads = false;
         for (LocalDrive local : drives.all()) {
             switch (local) {
                 case LocalDrive.Refused refused ->
                     health.withDetail(refused.folder().toString(), "refused: " + refused.problem());
+                case LocalDrive.Loading loading -> {
+                    anyLoads |= !loading.hasFailed();
+                    health.withDetail(
+                            loading.folder().toString(), loading.load().describe());
+                }
                 case LocalDrive.Open open -> {
                     DriveStatus status = open.drive().status();
                     if (status.failure().isEmpty()) {
@@ -31,7 +41,7 @@ final class DrivesHealth implements HealthIndicator {
                 }
             }
         }
-        return health.build();
+        return (anyLoads ? health.status(LOADING) : health).build();
     }
 
     private static String describe(DriveStatus status) {

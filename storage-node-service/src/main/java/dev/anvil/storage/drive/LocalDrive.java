@@ -6,7 +6,7 @@ import dev.anvil.storage.engine.Drive;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A folder that is configured as a drive: open, or refused with a reason. */
+/** A folder that is configured as a drive: loading, open, or refused with a reason. */
 public sealed interface LocalDrive {
     Path folder();
 
@@ -14,14 +14,28 @@ public sealed interface LocalDrive {
     default Optional<DriveId> knownId() {
         return switch (this) {
             case Open open -> Optional.of(open.id());
+            case Loading loading -> Optional.of(loading.id());
             case Refused refused -> refused.id();
         };
     }
 
     /** Returns whether the drive has to be opened again. One that only hangs does not. */
     default boolean isBroken() {
-        return !(this instanceof Open open) || open.drive().failure().isPresent();
+        return this instanceof Refused
+                || (this instanceof Open open && open.drive().failure().isPresent());
     }
+
+    /** Returns whether the drive is broken or hangs. */
+    default boolean hasFailed() {
+        return switch (this) {
+            case Open open -> open.drive().status().failure().isPresent();
+            case Loading loading -> loading.load().isStalled();
+            case Refused _ -> true;
+        };
+    }
+
+    /** A drive of this node that serves no requests yet. */
+    record Loading(Path folder, DriveId id, DriveLoad load) implements LocalDrive {}
 
     /**
      * An open drive, which may have failed since.

@@ -36,16 +36,18 @@ public final class LocalDrives {
         return open(all);
     }
 
-    /** Returns the drives of this node that are not open and whose ids are known. They still belong to the region. */
-    public Map<DriveId, LocalDrive.Refused> unavailable() {
-        Map<DriveId, Drive> open = byId;
-        Map<DriveId, LocalDrive.Refused> unavailable = new LinkedHashMap<>();
+    /**
+     * Returns the drives whose ids are known, because they belong to the region even if they are not open. A drive that
+     * has changed its place is also remembered for its former folder, which does not count.
+     */
+    Map<DriveId, LocalDrive> known() {
+        Map<DriveId, LocalDrive> known = new LinkedHashMap<>();
         for (LocalDrive drive : all) {
-            if (drive instanceof LocalDrive.Refused refused) {
-                refused.id().filter(id -> !open.containsKey(id)).ifPresent(id -> unavailable.putIfAbsent(id, refused));
-            }
+            drive.knownId()
+                    .ifPresent(id ->
+                            known.merge(id, drive, (first, next) -> next instanceof LocalDrive.Refused ? first : next));
         }
-        return unavailable;
+        return known;
     }
 
     /** Returns the drive if it belongs to this node and is open. */

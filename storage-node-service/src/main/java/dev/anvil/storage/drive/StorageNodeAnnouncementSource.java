@@ -1,5 +1,7 @@
 package dev.anvil.storage.drive;
 
+import java.util.Comparator;
+import java.util.Map;
 import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
@@ -46,17 +48,27 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         if (known == null) {
             return Optional.empty();
         }
-        List<LocalDrive.Open> open = List.copyOf(drives.open());
-        List<Disk> disks = open.stream().flatMap(drive -> drive.disk().stream()).toList();
-        // Drives that cannot be opened count too, so that a broken disk does not reduce the redundancy of new objects.
-        List<DriveView> views = Stream.concat(
-                        open.stream().map(drive -> view(drive, disks)),
-                        drives.unavailable().entrySet().stream().map(drive -> view(drive.getKey(), drive.getValue())))
+        Map<DriveId, LocalDrive> all = drives.known();
+        List<Disk> disks = all.values().stream()
+                .flatMap(drive -> drive instanceof LocalDrive.Open open ? open.disk().stream() : Stream.empty())
+                .toList();
+        // Drives that are not open count too, so that a broken disk does not reduce the redundancy of new objects.
+        List<DriveView> views = all.entrySet().stream()
+                .map(drive -> view(drive.getKey(), drive.getValue(), disks))
+.sorted(Comparator.comparing(view -> !view.readable()))
                 .toList();
         return Optional.of(new NodeAnnouncement(drives.node(), NodeRole.STORAGE, known, settings.zone(), views));
     }
 
-    private static DriveView view(DriveId id, LocalDrive.Refused refused) {
+    DriveView view(DriveId id, LocalDrive drive, List<Disk> disks) {
+        return switch (drive) {
+            case LocalDrive.Open open -> view(open, disks);
+            case LocalDrive.Loading loading -> unreadable(id, drive, loading.load().describe(), !loading.hasFailed());
+            case LocalDrive.Refused refused -> unreadable(id, drive, refused.problem(), false);
+        };
+    }
+
+    private static DriveView unreadable(DriveId id, LocalDrive drive, String problem, boolean loading) {
         return new DriveView(
                 id,
                 0,
@@ -65,7 +77,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 false,
                 DriveView.UNKNOWN_DISK,
                 new DriveView.Space(0, 0),
-                new DriveView.Details(folder(refused), "", refused.problem(), Optional.empty(), false));
+                new DriveView.Details(folder(drive), "", problem, Optional.empty(), loading));
     }
 
     private DriveView view(LocalDrive.Open open, List<Disk> disks) {
@@ -95,7 +107,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
             return status.failure().get().replaceFirst("^drive .*? has failed: ", "");
         }
         return !status.isFull()
-                ? ""
+                ? String.join("; ", status.warnings())
                 : Stream.concat(Stream.of("the drive is full"), status.warnings().stream())
                         .collect(Collectors.joining("; "));
     }

@@ -53,6 +53,8 @@ public record StorageSettings(
         @DefaultValue("") String zone,
         @DefaultValue("") String publicAddress,
         @DefaultValue("") String driveList) {
+    private static final long SEGMENTS_PER_DRIVE = 1 << 15;
+    private static final long MAX_SEGMENT_BYTES = 256 << 20;
     private static final int MAX_DRIVES = DriveList.MAX_DRIVES;
 
     public StorageSettings {
@@ -124,9 +126,17 @@ public record StorageSettings(
         }
     }
 
+    /** Large drives get larger segments, because each segment is a file and takes some memory. */
+    private static long segmentBytesFor(long driveBytes) {
+        return Math.clamp(
+                Long.highestOneBit(driveBytes / SEGMENTS_PER_DRIVE),
+                DriveSettings.DEFAULTS.segmentBytes(),
+                MAX_SEGMENT_BYTES);
+    }
+
     DriveSettings engine(long driveBytes) {
         DriveSettings defaults = DriveSettings.DEFAULTS;
-        long segmentBytes = segmentSize == null ? OpenFileLimit.segmentBytesFor(driveBytes) : segmentSize.toBytes();
+        long segmentBytes = segmentSize == null ? segmentBytesFor(driveBytes) : segmentSize.toBytes();
         // On a full drive, compaction must be able to copy a whole segment into its part of the reserve.
         long reserveBytes = segmentBytes > defaults.segmentBytes()
                 ? Math.max(reserve.toBytes(), 2 * segmentBytes)

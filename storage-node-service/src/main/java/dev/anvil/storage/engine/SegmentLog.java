@@ -220,6 +220,10 @@ final class SegmentLog implements AutoCloseable {
     }
 
     RecordHeader segmentHeader(int number) {
+        return segmentHeader(drive, number);
+    }
+
+    static RecordHeader segmentHeader(DriveId drive, int number) {
         return new RecordHeader(
                 RecordType.SEGMENT,
                 drive.value().getMostSignificantBits(),

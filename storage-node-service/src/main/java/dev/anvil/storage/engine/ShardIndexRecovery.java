@@ -255,7 +255,8 @@ final class ShardIndexRecovery {
             add(segment, scan.entries(), size);
             return;
         }
-        if (scan.brokenBytes() > 0) {
+        // A crash leaves gaps among the last writes, which is no reason to alert an operator.
+        if (scan.brokenBytes() > 0 && !isLast) {
             warnings.add(segment.name() + " has " + scan.brokenBytes() + " unrecognized bytes between records");
         }
         if (isLast) {

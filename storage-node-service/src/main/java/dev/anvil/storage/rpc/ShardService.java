@@ -280,6 +280,11 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                         .setState(DriveState.DRIVE_STATE_FAILED)
                         .setProblem(refused.problem())
                         .build();
+            case LocalDrive.Loading loading ->
+                message.setDriveId(loading.id().toString())
+                        .setState(loading.hasFailed() ? DriveState.DRIVE_STATE_FAILED : DriveState.DRIVE_STATE_LOADING)
+                        .setProblem(loading.load().describe())
+                        .build();
             case LocalDrive.Open open -> describe(message, open).build();
         };
     }

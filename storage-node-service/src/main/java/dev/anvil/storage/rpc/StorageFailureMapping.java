@@ -33,7 +33,7 @@ final class StorageFailureMapping {
         return new ServiceFailure(
                 kindOf(code),
                 code.name(),
-                "this node does not have drive " + drive + "; it may have been moved or rejected");
+                "this node does not have drive " + drive + "; it may be loading, or have been moved or rejected");
     }
 
     private static ShardFailure codeOf(StorageFailure failure) {

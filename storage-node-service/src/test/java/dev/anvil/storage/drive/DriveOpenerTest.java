@@ -32,6 +32,12 @@ class DriveOpenerTest {
     @TempDir
     private Path root;
 
+    private static List<DriveId> unavailable(LocalDrives drives) {
+        return drives.known().keySet().stream()
+                .filter(id -> drives.find(id).isEmpty())
+                .toList();
+    }
+
     private static MemoryAccount buffers() {
         return new MemoryBudget(1 << 30, 1 << 30).open("drive-buffers", MemoryArea.DIRECT, 20 << 20);
     }
@@ -105,7 +111,7 @@ class DriveOpenerTest {
         for (int start = 0; start < 2; start++) {
             try (DriveOpener opener = opener("disk-1", "disk-2")) {
                 LocalDrives drives = opener.openAll();
-                assertThat(drives.unavailable().keySet()).containsExactly(mounted);
+                assertThat(unavailable(drives)).containsExactly(mounted);
                 assertThat(drives.all())
                         .filteredOn(LocalDrive.Refused.class::isInstance)
                         .singleElement()
@@ -135,7 +141,7 @@ class DriveOpenerTest {
         Files.createDirectories(mountPoint.resolve("anvil"));
 
         try (DriveOpener opener = opener("disk-1", "mnt/anvil")) {
-            assertThat(opener.openAll().unavailable().keySet()).hasSize(1);
+            assertThat(unavailable(opener.openAll())).hasSize(1);
         }
 
         assertThat(mountPoint.resolve("anvil")).isDirectoryNotContaining("glob:**superblock-*");
@@ -192,7 +198,7 @@ class DriveOpenerTest {
         DriveId broken;
         try (DriveOpener opener = opener("disk-1", "disk-2", "disk-3")) {
             LocalDrives drives = opener.openAll();
-            assertThat(drives.unavailable().keySet()).isEmpty();
+            assertThat(unavailable(drives)).isEmpty();
             lost = drives.open().get(1).id();
             broken = drives.open().get(2).id();
         }
@@ -203,11 +209,11 @@ class DriveOpenerTest {
         // Starts twice, because the ids must also be remembered after a start that could not read them.
         for (int start = 0; start < 2; start++) {
             try (DriveOpener opener = opener("disk-1", "disk-2", "disk-3")) {
-                assertThat(opener.openAll().unavailable().keySet()).containsExactlyInAnyOrder(lost, broken);
+                assertThat(unavailable(opener.openAll())).containsExactlyInAnyOrder(lost, broken);
             }
         }
         try (DriveOpener opener = opener("disk-1", "disk-3")) {
-            assertThat(opener.openAll().unavailable().keySet())
+            assertThat(unavailable(opener.openAll()))
                     .as("drives of removed folders are not reported")
                     .containsExactly(broken);
         }
@@ -217,7 +223,7 @@ class DriveOpenerTest {
             assertThat(drives.find(lost))
                     .as("the disk is mounted at another path")
                     .isPresent();
-            assertThat(drives.unavailable().keySet()).isEmpty();
+            assertThat(unavailable(drives)).isEmpty();
         }
     }
 
@@ -233,7 +239,7 @@ class DriveOpenerTest {
         Files.move(root.resolve("disk-2"), root.resolve("moved"));
         Files.move(root.resolve("other-1"), root.resolve("disk-2"));
         try (DriveOpener opener = opener("disk-1", "disk-2")) {
-            assertThat(opener.openAll().unavailable().keySet()).containsExactly(ours);
+            assertThat(unavailable(opener.openAll())).containsExactly(ours);
         }
     }
 

@@ -15,7 +15,9 @@ import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.Drive;
+import dev.anvil.storage.engine.SyntheticDrive;
 import dev.anvil.storage.engine.UnitData;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,10 +26,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,17 +42,24 @@ import org.springframework.util.unit.DataSize;
 
 @Timeout(300)
 class DriveReopenerTest {
+    private static final int HOLLOW_SHARDS = 30_000;
+
     @TempDir
     private Path root;
 
     private final CountDownLatch diskAnswers = new CountDownLatch(1);
     private final AtomicReference<String> hangingThread = new AtomicReference<>();
+    private final CompletableFuture<Boolean> rebuildContinues = new CompletableFuture<>();
+    private volatile boolean rebuildIsSlow;
+    private volatile Duration skew = Duration.ZERO;
     private volatile boolean diskHangs;
     private volatile ClusterView view = ClusterView.EMPTY;
     private Instant now = Instant.now();
     private DriveOpener opener;
     private LocalDrives drives;
+    private DriveChanges changes;
     private DriveReopener reopener;
+    private StorageNodeAnnouncementSource announcements;
 
     @BeforeEach
     void open() throws IOException {
@@ -70,14 +82,13 @@ class DriveReopenerTest {
         MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 26);
         opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, this::clock);
         drives = opener.openAll();
-        reopener = new DriveReopener(
-                drives,
-                new DriveChanges(
-                        drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.of(() -> view)),
-                () -> now);
+        changes = new DriveChanges(
+                drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.of(() -> view));
+        reopener = new DriveReopener(drives, changes, () -> now);
+        announcements = new StorageNodeAnnouncementSource(settings, "", drives);
     }
 
-    /** Can let the scrub thread of a drive hang, like a thread that waits for a broken disk. */
+    /** Can let the scrub of a drive hang, or a rebuild after some slow steps, as a broken disk would. */
     private Instant clock() {
         String thread = Thread.currentThread().getName();
         if (thread.startsWith("scrub-") && diskHangs && hangingThread.compareAndSet(null, thread)) {
@@ -87,12 +98,20 @@ class DriveReopenerTest {
                 throw new IllegalStateException(e);
             }
         }
-        return Instant.now();
+        if (thread.equals("load-drive-1") && rebuildIsSlow) {
+            if (skew.compareTo(DriveLoad.SHORT_REBUILD.multipliedBy(20)) < 0) {
+                skew = skew.plus(DriveLoad.SHORT_REBUILD);
+            } else {
+                rebuildContinues.join();
+            }
+        }
+        return Instant.now().plus(skew);
     }
 
     @AfterEach
     void close() {
         diskAnswers.countDown();
+        rebuildContinues.complete(true);
         opener.close();
     }
 
@@ -196,6 +215,82 @@ class DriveReopenerTest {
         view = ClusterView.of(2, false, List.of(nodeWithFirstDrive(NodeState.UP)), adopted, Map.of());
         reopener.reopenFailedDrives();
         await().until(() -> drives.all().size() == 1);
+    }
+
+    @Test
+    void rebuildingDriveHoldsUpNoOtherAndIsLoadingOnlyWhileItMakesProgress() throws Exception {
+        DriveId id = restartWithSlowRebuild();
+        assertThat(drives.open()).hasSize(1);
+        assertThat(announced(id).readable()).isFalse();
+        assertThat(announced(id).details().loading()).isTrue();
+        assertThat(announced(id).details().problem()).matches("rebuilding its index \\([1-9][0-9]? %\\)");
+        assertThat(new DrivesHealth(drives).health().getStatus()).isEqualTo(DrivesHealth.LOADING);
+
+        skew = skew.plus(DriveLoad.STALL_LIMIT);
+        assertThat(announced(id).details().loading()).isFalse();
+        assertThat(announced(id).details().problem()).startsWith("no progress for 2 minutes");
+
+        rebuildContinues.complete(true);
+        reopenUntil(() -> announced(id).readable());
+        assertThat(drive(id).status().shards()).isEqualTo(HOLLOW_SHARDS);
+    }
+
+    @Test
+    void driveThatIsReleasedWhileItLoadsStaysClosedUntilItIsAdded() throws Exception {
+        DriveId id = restartWithSlowRebuild();
+        CompletableFuture<LocalDrive> release = CompletableFuture.supplyAsync(() -> changes.release(id));
+        await().until(() -> !announced(id).details().loading());
+        rebuildContinues.complete(true);
+        release.join();
+        reopener.reopenFailedDrives();
+        assertThat(drives.find(id)).isEmpty();
+
+        changes.add(root.resolve("drive-1"), true);
+        reopenUntil(() -> announced(id).readable());
+        assertThat(drive(id).status().shards()).isEqualTo(HOLLOW_SHARDS);
+    }
+
+    @Test
+    void rebuildThatFailsIsAnnouncedAndRepeated() throws Exception {
+        DriveId id = restartWithSlowRebuild();
+        rebuildContinues.completeExceptionally(new IOException("injected"));
+        reopenUntil(() -> !announced(id).details().loading());
+        assertThat(announced(id).details().problem()).contains("injected");
+
+        rebuildIsSlow = false;
+        now = now.plusSeconds(3);
+        reopenUntil(() -> announced(id).readable());
+    }
+
+    @Test
+    void warningsOfAWorkingDriveAreAnnounced() throws Exception {
+        DriveId id = drives.open().getFirst().id();
+        opener.close();
+        Files.write(root.resolve("drive-1").resolve(Segment.nameOf(7)), new byte[4096]);
+        open();
+        assertThat(announced(id).writable()).isTrue();
+        assertThat(announced(id).details().problem()).contains(Segment.nameOf(7));
+    }
+
+    private DriveId restartWithSlowRebuild() throws IOException {
+        DriveId id = drives.open().getFirst().id();
+        opener.close();
+        new SyntheticDrive(root.resolve("drive-1"), now).fill(HOLLOW_SHARDS);
+        rebuildIsSlow = true;
+        open();
+        await().until(() -> rebuildContinues.getNumberOfDependents() > 0);
+        return id;
+    }
+
+    private void reopenUntil(BooleanSupplier condition) {
+        await().until(() -> {
+            reopener.reopenFailedDrives();
+            return condition.getAsBoolean();
+        });
+    }
+
+    private DriveView announced(DriveId id) {
+        return announcements.view(id, Objects.requireNonNull(drives.known().get(id)), List.of());
     }
 
     private NodeView nodeWithFirstDrive(NodeState state) {

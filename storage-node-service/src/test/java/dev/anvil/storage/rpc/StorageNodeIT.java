@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.storage.drive.DrivesHealth;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.v1.CatalogueStamp;
 import dev.anvil.storage.v1.CheckShardsRequest;
@@ -36,6 +37,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +47,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
+import org.springframework.boot.health.contributor.Health;
 
 @RunsIn(Level.CI)
 class StorageNodeIT {
@@ -417,6 +422,18 @@ class StorageNodeIT {
         } finally {
             stranger.shutdownNow();
         }
+    }
+
+    @Test
+    void onlyTheProbeOfTheChartWaitsForALoadingDrive() throws Exception {
+        assertThat(node.get("/actuator/health/rollout")).contains("\"UP\"", "drives");
+        HealthEndpointGroups groups = node.bean(HealthEndpointGroups.class);
+        Map.of("rollout", 503, "readiness", 200).forEach((name, code) -> {
+            var group = Objects.requireNonNull(groups.get(name));
+            var status = group.getStatusAggregator()
+                    .getAggregateStatus(Health.up().build().getStatus(), DrivesHealth.LOADING);
+            assertThat(group.getHttpCodeStatusMapper().getStatusCode(status)).isEqualTo(code);
+        });
     }
 
     @Test

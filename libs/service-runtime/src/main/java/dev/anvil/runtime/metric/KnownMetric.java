@@ -101,6 +101,12 @@ public enum KnownMetric {
     STORAGE_DRIVE_USABLE_BYTES(STORAGE, GAUGE, """
             Free space above the reserve. It is divided among drives on one file system, so the sum is
             correct""", "drive"),
+    STORAGE_DRIVE_INDEX_BYTES(STORAGE, GAUGE, "The size of the index on the disk", "drive"),
+    STORAGE_DRIVE_SEGMENTS(STORAGE, GAUGE, "Segment files", "drive"),
+    STORAGE_DRIVE_DELETION_RECORDS(STORAGE, GAUGE, "Records of deleted shards that the drive still keeps", "drive"),
+    STORAGE_DRIVE_LOADED_RATIO(STORAGE, GAUGE, """
+            The progress of a drive that is [loading](../operations/drives.md#a-drive-that-is-loading); 1 once it is
+            open""", "drive"),
     STORAGE_DRIVE_CORRUPTIONS(STORAGE, GAUGE, "Corrupt records found since the start", "drive"),
     STORAGE_DRIVE_QUARANTINED(STORAGE, GAUGE, "Damaged shards that are not deleted yet", "drive"),
     STORAGE_DRIVE_SCRUBBED_BYTES(STORAGE, GAUGE, "Bytes verified by the scrub since the drive was opened", "drive"),

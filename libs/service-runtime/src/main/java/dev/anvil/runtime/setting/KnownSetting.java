@@ -356,7 +356,7 @@ public enum KnownSetting {
             uses it for one drive at a time, and leaves a quarter to other processes, such as PostgreSQL. With
             segments of more than `64MB` it is at least two segments"""),
     ANVIL_STORAGE_SEGMENT_SIZE(DRIVES, "S U", LOCAL, "`64MB`; `128MB` for drives from 4 TiB, `256MB` from 8 TiB", """
-            The size of a segment file. Each is an open file"""),
+            The size of a segment file"""),
     ANVIL_STORAGE_DIRECT_WRITES(DRIVES, "S U", LOCAL, "`true`", """
             Large writes bypass the page cache, if the file system supports it ([ADR
             17](../adr/0017-direct-io-for-large-writes.md))"""),

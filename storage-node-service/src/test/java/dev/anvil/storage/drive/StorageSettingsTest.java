@@ -8,24 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-class OpenFileLimitTest {
-    private static final long SEGMENT = 64L << 20;
-
-    @Test
-    void halfOfTheLimitIsForSegments() {
-        assertThat(OpenFileLimit.isTooLow(65_536, 32_768)).isFalse();
-        assertThat(OpenFileLimit.isTooLow(65_536, 32_769)).isTrue();
-    }
-
-    @Test
-    void sixDrivesOfTwentyTerabytesFitTheLimitOfTheService() {
-        long drive = 20_000_000_000_000L;
-
-        assertThat(OpenFileLimit.isTooLow(1 << 20, 6 * drive / OpenFileLimit.segmentBytesFor(drive)))
-                .isFalse();
-        assertThat(OpenFileLimit.segmentBytesFor(drive / 10)).isEqualTo(SEGMENT);
-    }
-
+class StorageSettingsTest {
     @Test
     void largerSegmentsFitIntoThePartOfTheReserveThatCompactionUses() {
         StorageSettings settings = new Binder(
@@ -36,10 +19,5 @@ class OpenFileLimitTest {
             DriveSettings engine = settings.engine(terabytes << 40);
             assertThat(engine.segmentBytes()).isLessThan(engine.reserveBytes() * 3 / 4);
         }
-    }
-
-    @Test
-    void processHasALimit() {
-        assertThat(OpenFileLimit.ofProcess()).isPositive();
     }
 }
