@@ -4,6 +4,7 @@ import dev.anvil.benchmarks.s3.CompareStoresCommand;
 import dev.anvil.benchmarks.s3.FindBenchmarkCommand;
 import dev.anvil.benchmarks.s3.RepairBenchmarkCommand;
 import dev.anvil.benchmarks.s3.S3BenchmarkCommand;
+import dev.anvil.benchmarks.s3.SizeBenchmarkCommand;
 import java.io.IOException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,9 +18,10 @@ import picocli.CommandLine.Command;
             S3BenchmarkCommand.class,
             CompareStoresCommand.class,
             RepairBenchmarkCommand.class,
-            FindBenchmarkCommand.class
+            FindBenchmarkCommand.class,
+            SizeBenchmarkCommand.class
         },
-        synopsisSubcommandLabel = "s3 | compare | repair | find")
+        synopsisSubcommandLabel = "s3 | compare | repair | find | size")
 public final class Bench {
     private Bench() {}
 

@@ -162,8 +162,7 @@ final class AnvilProcess implements StoreProcess {
         run(Map.of(), command, "down", "--data", folder.toString());
     }
 
-    private static String run(Map<String, String> settings, String... command)
-            throws IOException, InterruptedException {
+    static String run(Map<String, String> settings, String... command) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
         // A training run in the background would disturb the measurements.
         builder.environment().putIfAbsent("ANVIL_TRAINING_RUN", "wait");
@@ -200,6 +199,13 @@ final class AnvilProcess implements StoreProcess {
                     .reduce(Double::sum)
                     .orElseThrow(() -> new IOException(metrics + " does not report " + name));
         }
+    }
+
+    /** Returns the folder of the JVM in {@code /proc}. */
+    Path procFolder() throws IOException {
+        return Path.of(
+                "/proc",
+                Files.readAllLines(folder.resolve("anvil.pid")).getFirst().strip());
     }
 
     void awaitStandbys() throws IOException, InterruptedException {

@@ -37,7 +37,7 @@ record WorkloadResult(
         return firstFailure == null ? line : line + " (" + firstFailure + ")";
     }
 
-    private double millis(double percentile) {
+    double millis(double percentile) {
         return micros.getValueAtPercentile(percentile) / 1e3;
     }
 
