@@ -218,7 +218,7 @@ final class DriveCommands {
             Thread.sleep(POLL_INTERVAL);
         }
         throw new CommandFailure(
-                "the node has opened " + path + ", but does not report it as working: see `anvil status`");
+                "the node has opened " + path + ", but it is still loading or does not work: see `anvil status`");
     }
 
     @Command(

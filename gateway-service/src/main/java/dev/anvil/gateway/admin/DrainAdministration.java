@@ -35,6 +35,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
+import dev.anvil.status.NodeInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -240,6 +241,12 @@ final class DrainAdministration {
 
     /** An empty disk in the place of a lost drive has its path, so it is easily named by mistake. */
     private static Optional<String> obstacleOfWorkingDrives(DrainSubject subject, ClusterView view) {
+        if (NodeInfo.active(view).stream()
+                .flatMap(node -> node.drives().stream())
+                .anyMatch(drive -> drive.state() == NodeInfo.State.LOADING
+                        && subject.drives().contains(drive.driveId()))) {
+            return Optional.of("Its data is not lost, but still loading: `anvil status` shows the progress.");
+        }
         if (topology(view).readable().stream()
                 .noneMatch(drive -> subject.drives().contains(drive.id().toString()))) {
             return Optional.empty();

@@ -80,10 +80,13 @@ class DrainAdministrationTest {
     }
 
     @Test
-    void aDriveThatWorksIsNeverGivenUp() {
+    void aDriveThatWorksOrLoadsIsNeverGivenUp() {
         for (String subject : List.of(DRIVE, NODE)) {
             assertThatThrownBy(() -> setState(new Backends(2, false), loss(subject, 3), State.UNREADABLE))
                     .hasMessageContaining("It works");
+            Backends loading = new Backends(2, false, NodeState.NODE_STATE_UP, true);
+            assertThatThrownBy(() -> setState(loading, loss(subject, 3), State.UNREADABLE))
+                    .hasMessageContaining("still loading");
         }
     }
 
@@ -172,6 +175,10 @@ class DrainAdministrationTest {
         }
 
         Backends(int disks, boolean locked, NodeState state) {
+            this(disks, locked, state, false);
+        }
+
+        Backends(int disks, boolean locked, NodeState state, boolean loading) {
             Node.Builder node = Node.newBuilder()
                     .setNodeId(NODE)
                     .setRole(Role.ROLE_STORAGE)
@@ -183,8 +190,9 @@ class DrainAdministrationTest {
                         .setDiskId(disk)
                         .setCapacityBytes(1L << 40)
                         .setUsableBytes(1L << 40)
-                        .setReadable(true)
-                        .setWritable(true);
+                        .setLoading(loading)
+                        .setReadable(!loading)
+                        .setWritable(!loading);
             }
             ClusterView view = ClusterView.newBuilder().addNodes(node).build();
             answer(MembershipServiceGrpc.getGetViewMethod(), view);

@@ -1,7 +1,5 @@
 package dev.anvil.storage.drive;
 
-import java.util.Comparator;
-import java.util.Map;
 import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
@@ -11,7 +9,9 @@ import dev.anvil.runtime.membership.NodeAnnouncement;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.DriveStatus;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         // Drives that are not open count too, so that a broken disk does not reduce the redundancy of new objects.
         List<DriveView> views = all.entrySet().stream()
                 .map(drive -> view(drive.getKey(), drive.getValue(), disks))
-.sorted(Comparator.comparing(view -> !view.readable()))
+                .sorted(Comparator.comparing(view -> !view.readable()))
                 .toList();
         return Optional.of(new NodeAnnouncement(drives.node(), NodeRole.STORAGE, known, settings.zone(), views));
     }
@@ -63,7 +63,8 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
     DriveView view(DriveId id, LocalDrive drive, List<Disk> disks) {
         return switch (drive) {
             case LocalDrive.Open open -> view(open, disks);
-            case LocalDrive.Loading loading -> unreadable(id, drive, loading.load().describe(), !loading.hasFailed());
+            case LocalDrive.Loading loading ->
+                unreadable(id, drive, loading.load().describe(), !loading.hasFailed());
             case LocalDrive.Refused refused -> unreadable(id, drive, refused.problem(), false);
         };
     }

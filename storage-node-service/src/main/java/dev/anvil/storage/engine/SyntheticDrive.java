@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -55,8 +54,7 @@ public final class SyntheticDrive {
     public static void main(String[] arguments) throws IOException {
         long amount = Long.parseLong(arguments[1]);
         for (String folder : List.of(arguments).subList(3, arguments.length)) {
-            SyntheticDrive drive =
-                    new SyntheticDrive(Path.of(folder), Instant.parse(arguments[2]));
+            SyntheticDrive drive = new SyntheticDrive(Path.of(folder), Instant.parse(arguments[2]));
             switch (arguments[0]) {
                 case "age" -> drive.age(amount);
                 case "fill" -> drive.fill(amount);

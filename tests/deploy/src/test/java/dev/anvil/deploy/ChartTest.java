@@ -147,7 +147,8 @@ class ChartTest {
                 .hasSize(5)
                 .allSatisfy(container -> {
                     assertThat(container.getReadinessProbe().getHttpGet().getPath())
-                            .isEqualTo("/actuator/health/" + (container.getName().equals("storage") ? "rollout" : "readiness"));
+                            .isEqualTo("/actuator/health/"
+                                    + (container.getName().equals("storage") ? "rollout" : "readiness"));
                     assertThat(container.getLivenessProbe()).isNotNull();
                     assertThat(container.getStartupProbe()).isNotNull();
                 });

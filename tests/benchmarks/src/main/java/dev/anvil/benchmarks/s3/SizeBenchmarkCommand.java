@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.benchmarks.s3;
 
-import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
