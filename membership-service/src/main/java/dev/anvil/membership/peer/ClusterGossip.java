@@ -92,7 +92,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final IntentsFile operatorRequestsFile;
     private final KnownPeersFile knownPeers;
     private List<NodeEntry> lastPublished = List.of();
-    private List<NodeIntent> lastIntents = List.of();
+    private volatile List<NodeIntent> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
     /** The requests of operators that another peer has already published. */
     private volatile List<NodeIntent> receivedIntents = List.of();
@@ -112,7 +112,7 @@ public final class ClusterGossip implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.registry = registry;
-        this.operatorRequestsFile = new IntentsFile(settings.intentFile());
+        this.operatorRequestsFile = new IntentsFile(settings.intentFile(), registry);
         this.knownPeers = new KnownPeersFile(settings.peersFile());
         this.host = host;
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
@@ -151,7 +151,7 @@ public final class ClusterGossip implements AutoCloseable {
 
     void start() throws InterruptedException {
         registry.updateRemoteNodes(List.of(), settings.joinsExistingCluster());
-        operatorRequestsFile.read().forEach(registry::addIntent);
+        operatorRequestsFile.load();
         lastIntents = registry.intents();
         lastLostNodes = registry.lost();
         gossip.subscribe(TOPIC, this::validate, this::receive);
@@ -300,7 +300,7 @@ public final class ClusterGossip implements AutoCloseable {
         if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
             withLock(failureDetector::publishSoon);
         }
-        saveIntents(registry.intents());
+        publishIntents(registry.intents());
         publishLostNodes(registry.lost());
         Instant now = clock.instant();
         // The clock may have been set back.
@@ -349,10 +349,22 @@ public final class ClusterGossip implements AutoCloseable {
         registry.updateMissingLinks(links.check(expected, linked));
     }
 
-    private void saveIntents(List<NodeIntent> intents) {
+    /** Returns when the request of an operator is durable and in effect. */
+    public void accept(NodeIntent request) {
+        operatorRequestsFile.accept(request);
+    }
+
+    List<NodeIntent> intentsToPublish() {
+        return lastIntents;
+    }
+
+    void saveIntents() {
+        operatorRequestsFile.saveChanges();
+    }
+
+    private void publishIntents(List<NodeIntent> intents) {
         if (!intents.equals(lastIntents)) {
             lastIntents = intents;
-            operatorRequestsFile.write(intents);
             withLock(
                     intents.equals(receivedIntents)
                             ? failureDetector::publishSoonIfSmall

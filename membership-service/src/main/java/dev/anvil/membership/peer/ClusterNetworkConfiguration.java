@@ -73,10 +73,14 @@ class ClusterNetworkConfiguration {
     }
 
     @Bean
-    BackgroundTask nodeSaving(ClusterNetworkSettings settings, NodeRegistry registry, InstantSource clock) {
+    BackgroundTask nodeSaving(
+            ClusterNetworkSettings settings, NodeRegistry registry, ClusterGossip gossip, InstantSource clock) {
         SavedNodes nodes = new SavedNodes(
                 new NodesFile(settings.lostFile()), new NodesFile(settings.nodesFile()), registry, clock);
-        return BackgroundTask.every(Duration.ofSeconds(1), "saved-nodes", nodes::saveChanges);
+        return BackgroundTask.every(Duration.ofSeconds(1), "saved-nodes", () -> {
+            gossip.saveIntents();
+            nodes.saveChanges();
+        });
     }
 
     @Bean

@@ -1,10 +1,14 @@
 package dev.anvil.membership.peer;
 
 import dev.anvil.membership.view.NodeIntent;
+import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.DurableFile;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,12 +27,50 @@ final class IntentsFile {
     private static final String MAINTENANCE = "MAINTENANCE";
 
     private final Path file;
+    private final NodeRegistry registry;
+    private List<NodeIntent> saved = List.of();
 
-    IntentsFile(Path file) {
+    IntentsFile(Path file, NodeRegistry registry) {
         this.file = file.toAbsolutePath();
+        this.registry = registry;
     }
 
-    List<NodeIntent> read() {
+    synchronized void load() {
+        read().forEach(registry::addIntent);
+        saved = registry.intents();
+    }
+
+    /** Makes a new request durable before it takes effect, so that a refused one changes nothing. */
+    synchronized void accept(NodeIntent request) {
+        List<NodeIntent> known = registry.intents();
+        NodeIntent intent = request.after(known);
+        try {
+            write(Stream.concat(known.stream(), Stream.of(intent)).toList());
+        } catch (UncheckedIOException e) {
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.PRECONDITION,
+                    "NOT_STORED",
+                    "nothing was changed, because the request cannot be written (" + FailureMessage.of(e)
+                            + "): repair that disk, or connect to another node");
+        }
+        registry.addIntent(intent);
+        if (!registry.intents().contains(intent)) {
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.PRECONDITION,
+                    "NOT_STORED",
+                    "nothing was changed, because a later request has just arrived, or too many are stored");
+        }
+    }
+
+    /** Saves the requests that other peers have accepted. */
+    synchronized void saveChanges() {
+        List<NodeIntent> intents = registry.intents();
+        if (!intents.equals(saved)) {
+            write(intents);
+        }
+    }
+
+    private List<NodeIntent> read() {
         try {
             return Files.exists(file)
                     ? Files.readAllLines(file).stream().map(IntentsFile::parse).toList()
@@ -62,14 +104,12 @@ final class IntentsFile {
                 + "\n";
     }
 
-    void write(List<NodeIntent> intents) {
+    private void write(List<NodeIntent> intents) {
         try {
             DurableFile.write(file, intents.stream().map(IntentsFile::line).collect(Collectors.joining()));
         } catch (IOException e) {
-            LOG.warn(
-                    "Cannot write the requested node states to {}; after a stop of all peers they must be set again",
-                    file,
-                    e);
+            throw new UncheckedIOException("cannot write the requested node states to " + file, e);
         }
+        saved = intents;
     }
 }

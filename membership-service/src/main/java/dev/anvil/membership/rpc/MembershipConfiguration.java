@@ -45,6 +45,7 @@ class MembershipConfiguration {
             MeterRegistry meters) {
         return new MembershipService(
                 registry,
+                gossip::accept,
                 view -> ClusterProtoConverter.view(view, settings.regionName(), gossip.address(), gossip.warnings()),
                 new AnnouncementRefusals(clock, meters),
                 clock);

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -34,6 +35,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     static final int MAX_STREAMS = 10_000;
 
     private final NodeRegistry registry;
+    private final Consumer<NodeIntent> requests;
     private final Function<MembershipView, ClusterView> toMessage;
     private final AnnouncementRefusals refusals;
     private final InstantSource clock;
@@ -42,10 +44,12 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
 
     MembershipService(
             NodeRegistry registry,
+            Consumer<NodeIntent> requests,
             Function<MembershipView, ClusterView> toMessage,
             AnnouncementRefusals refusals,
             InstantSource clock) {
         this.registry = registry;
+        this.requests = requests;
         this.toMessage = toMessage;
         this.refusals = refusals;
         this.clock = clock;
@@ -92,7 +96,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                     "unknown node " + node + ": list the nodes with `anvil admin nodes list`");
         }
         NodeIntent.RequestedState requestedState = ClusterProtoConverter.requestedState(request.getState());
-        registry.addIntent(new NodeIntent(
+        requests.accept(new NodeIntent(
                 node,
                 requestedState,
                 clock.instant(),
@@ -104,15 +108,8 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     @Override
     public void setMaintenance(SetMaintenanceRequest request, StreamObserver<ClusterView> responses) {
         Instant now = Instant.ofEpochMilli(clock.millis());
-        NodeIntent intent = NodeIntent.maintenance(
-                read(request.getNodeId(), NodeId::parse), now, now.plusSeconds(request.getSeconds()));
-        registry.addIntent(intent);
-        if (!registry.intents().contains(intent)) {
-            throw new ServiceFailure(
-                    Kind.PRECONDITION,
-                    "NOT_STORED",
-                    "a later announcement exists, or there are too many: compare the clocks of the nodes");
-        }
+        requests.accept(NodeIntent.maintenance(
+                read(request.getNodeId(), NodeId::parse), now, now.plusSeconds(request.getSeconds())));
         responses.onNext(toMessage.apply(registry.view()));
         responses.onCompleted();
     }

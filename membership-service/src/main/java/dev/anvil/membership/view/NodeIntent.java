@@ -5,6 +5,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -48,6 +49,18 @@ public record NodeIntent(
         DRAIN,
         /** Remove the node permanently, including its drives. */
         DECOMMISSION
+    }
+
+    /**
+     * Dates this request after the one that it replaces, which may be from a peer whose clock is ahead. Files and
+     * messages keep milliseconds.
+     */
+    public NodeIntent after(List<NodeIntent> known) {
+        long millis = known.stream()
+                .filter(other -> other.key().equals(key()))
+                .mapToLong(other -> other.at.toEpochMilli() + 1)
+                .reduce(at.toEpochMilli(), Math::max);
+        return new NodeIntent(node, requestedState, Instant.ofEpochMilli(millis), drives, maintenanceUntil);
     }
 
     /** Of the requests with the same key, the latest counts. */

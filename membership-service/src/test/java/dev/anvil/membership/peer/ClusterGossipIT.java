@@ -44,12 +44,10 @@ import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,15 +136,8 @@ class ClusterGossipIT {
 
         /** Returns when the peer has processed and stored the request. */
         void request(NodeIntent.RequestedState requestedState) {
-            registry.addIntent(new NodeIntent(node, requestedState, Instant.now(), Set.of()));
-            await().until(() -> {
-                try {
-                    Path intents = data.resolve("intents");
-                    return Files.exists(intents) && Files.readString(intents).contains(requestedState.name());
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
+            gossip.accept(new NodeIntent(node, requestedState, Instant.now(), Set.of()));
+            await().until(() -> gossip.intentsToPublish().equals(registry.intents()));
         }
 
         double dropped(String reason) {
