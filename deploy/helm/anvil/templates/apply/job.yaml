@@ -48,7 +48,7 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           command: [anvil]
-          args: [apply, /etc/anvil/apply/anvil.yml, --allow, /etc/anvil/apply, --wait, 15m{{ if $v.prune }}, --prune{{ end }}]
+          args: [apply, /etc/anvil/apply/anvil.yml, --allow, /etc/anvil/apply, --yes, --wait, 15m{{ if $v.prune }}, --prune{{ end }}]
           env:
             - name: ANVIL_ENDPOINT
               value: {{ $v.endpoint | default (printf "%s://%s:50051" (ternary "http" "https" (empty .Values.tls.clients)) $gateway) | quote }}

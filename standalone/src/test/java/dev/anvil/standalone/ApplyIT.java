@@ -2,6 +2,7 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.IamBatchRequest;
@@ -121,6 +122,23 @@ class ApplyIT {
                         .setTenant("acme")
                         .setName("carla")
                         .build());
+    }
+
+    @Test
+    void shorterHistoryShowsTheLossAndNeedsConsent() throws IOException {
+        var _ = apply("buckets: {shortened: {history: 7d}}", false);
+        var _ = shell("head -c 100000 /dev/zero | anvil cp - s3://shortened/a; anvil rm s3://shortened/a");
+        assertThat(file("buckets: {shortened: {history: 9d}}")
+                        .apply(server, false, true)
+                        .losses())
+                .isEmpty();
+        ManifestFile limit = file("maxHistory: 1h");
+        await().until(() -> limit.apply(server, false, true).text().contains("! tenant default: The histories"));
+
+        String off = "buckets: {shortened: {history: off}}";
+        assertThat(file(off).apply(server, false, true).text()).contains("shortened: The history has");
+        assertThat(shell("anvil apply anvil.yml </dev/null 2>&1 || anvil apply anvil.yml --yes"))
+                .containsSubsequence("deleted for good", "nothing was changed", "deleted for good", "1 changed");
     }
 
     private void applyAllFields(String tenant) throws IOException {

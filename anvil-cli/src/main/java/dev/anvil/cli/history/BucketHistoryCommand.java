@@ -98,17 +98,20 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     }
 
     private String loss(History state) {
+        return retention == null ? "" : loss(state, retention.duration());
+    }
+
+    /** Returns what a new retention deletes, or an empty text. An empty retention is that of the installation. */
+    public static String loss(History state, Optional<Duration> retention) {
         long bytes = state.getHistoryBytes() - state.getSnapshotBytes();
-        if (retention == null || bytes <= 0) {
+        if (bytes <= 0) {
             return "";
         }
         Duration covered =
                 Duration.between(MessageTimes.instant(state.getEarliest()), MessageTimes.instant(state.getNow()));
         // The default is not known here, so it may be shorter.
-        boolean shortens = retention
-                .duration()
-                .map(wanted -> wanted.compareTo(covered) < 0)
-                .orElse(!state.getDefaultRetention());
+        boolean shortens =
+                retention.map(wanted -> wanted.compareTo(covered) < 0).orElse(!state.getDefaultRetention());
         return shortens
                 ? "The history has " + new HumanReadableBytes(bytes) + " and goes back to "
                         + HistoryOutputFormatter.time(state.getEarliest())

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
 import io.github.resilience4j.retry.Retry;
@@ -60,8 +61,8 @@ public final class ApplyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
     private Path file = Path.of("");
 
-    @Option(names = "--dry-run", description = "Check the file and show the difference, but change nothing.")
-    private boolean dryRun;
+    @Mixin
+    private final ConsentMixin consent = new ConsentMixin();
 
     @Option(
             names = "--prune",
@@ -105,7 +106,9 @@ public final class ApplyCommand implements Callable<Integer> {
         });
         return untilReady.executeSupplier(() -> {
             try (GatewayConnection server = connection.open()) {
-                ManifestReport report = manifest.apply(server.administration(), prune, dryRun);
+                ManifestReport report = manifest.apply(server.administration(), prune, consent.isDryRun(), losses -> {
+                    boolean _ = consent.permits(output, () -> String.join("\n", losses));
+                });
                 output.show(report, report::text);
                 return 0;
             }

@@ -13,6 +13,7 @@ import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.cli.history.BucketHistoryCommand;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageTimes;
@@ -33,6 +34,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -151,6 +153,13 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
             Stream.of(BucketField.values())
                     .filter(each -> !changed.contains(each.field))
                     .forEach(each -> documents.remove(each.setting));
+            if (changed.contains(HISTORY)) {
+                plan.noteLoss(
+                        subject,
+                        BucketHistoryCommand.loss(
+                                history,
+                                Optional.ofNullable(after.get(HISTORY)).map(value -> retention(value.toString()))));
+            }
             if (before == null) {
                 plan.add(
                         Phase.BUCKETS,

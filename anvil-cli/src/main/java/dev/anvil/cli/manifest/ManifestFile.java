@@ -7,6 +7,7 @@ import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
@@ -16,6 +17,7 @@ import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.RetentionLimits;
 import dev.anvil.status.QuotaProtoConverter;
 import java.io.IOException;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -86,11 +89,20 @@ public final class ManifestFile {
 
     /** Checks the whole file against the store before it changes anything. */
     public ManifestReport apply(AdminClient server, boolean prune, boolean dryRun) {
+        return apply(server, prune, dryRun, _ -> {});
+    }
+
+    /** @param consent gets the losses before the first change, if there are any, and throws to refuse them */
+    ManifestReport apply(AdminClient server, boolean prune, boolean dryRun, Consumer<List<String>> consent) {
         requireSuperAdmin(server);
         ManifestPlan plan = new ManifestPlan(prune);
         plan(server, plan);
         if (!plan.problems().isEmpty()) {
             throw failure(name, plan.problems(), "Nothing was changed.");
+        }
+        List<String> losses = plan.report(dryRun).losses();
+        if (!dryRun && !losses.isEmpty()) {
+            consent.accept(losses);
         }
         try {
             if (!dryRun) {
@@ -187,6 +199,9 @@ public final class ManifestFile {
         String lock = after.getOrDefault("maxLock", "unlimited").toString();
         if (plan.compare(subject, before, after)) {
             AdminClient server = tenant.server();
+            if (stored != null) {
+                plan.noteLoss(subject, lossByLimit(server, stored, limit(history)));
+            }
             if (before == null) {
                 plan.add(
                         Phase.TENANTS,
@@ -208,6 +223,23 @@ public final class ManifestFile {
                                     .build()));
         }
         return new RetentionLimits(limit(history), limit(lock));
+    }
+
+    private static String lossByLimit(AdminClient server, Tenant tenant, @Nullable Duration limit) {
+        Duration former =
+                QuotaProtoConverter.limits(tenant.getRetentionLimits()).history();
+        if (limit == null || (former != null && limit.compareTo(former) >= 0)) {
+            return "";
+        }
+        long bytes = server.tenants()
+                .getTenantUsage(GetTenantUsageRequest.newBuilder()
+                        .setName(tenant.getName())
+                        .build())
+                .getHistoryBytes();
+        return bytes == 0
+                ? ""
+                : "The histories of its buckets have " + new HumanReadableBytes(bytes)
+                        + ". The part that is older than maxHistory is deleted for good.";
     }
 
     static Map<String, Object> fields(Tenant tenant) {

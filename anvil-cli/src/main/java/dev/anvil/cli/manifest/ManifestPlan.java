@@ -43,6 +43,7 @@ final class ManifestPlan {
     private final boolean prune;
     private final List<ManifestReport.Change> changes = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
+    private final List<String> losses = new ArrayList<>();
     private final List<ManifestProblem> problems = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
 
@@ -164,6 +165,13 @@ final class ManifestPlan {
         return compare(subject, before, shown);
     }
 
+    /** @param loss the data that a change deletes for good, or an empty text */
+    void noteLoss(String subject, String loss) {
+        if (!loss.isEmpty()) {
+            losses.add(subject + ": " + loss);
+        }
+    }
+
     void delete(String subject) {
         changes.add(new ManifestReport.Change(ManifestReport.Kind.DELETE, subject, List.of()));
     }
@@ -214,6 +222,6 @@ final class ManifestPlan {
     }
 
     ManifestReport report(boolean dryRun) {
-        return new ManifestReport(dryRun, changes, kept);
+        return new ManifestReport(dryRun, changes, kept, losses);
     }
 }

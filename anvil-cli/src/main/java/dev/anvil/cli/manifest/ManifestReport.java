@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
  * What a manifest has changed, or would change.
  *
  * @param kept what the store has and the file omits
+ * @param losses the history that the changes delete for good
  */
-public record ManifestReport(boolean dryRun, List<Change> changes, List<String> kept) {
+public record ManifestReport(boolean dryRun, List<Change> changes, List<String> kept, List<String> losses) {
     private static final int MAX_KEPT_SHOWN = 20;
 
     public enum Kind {
@@ -40,6 +41,7 @@ public record ManifestReport(boolean dryRun, List<Change> changes, List<String> 
                 lines.add("  and " + (kept.size() - MAX_KEPT_SHOWN) + " more, which --json lists");
             }
         }
+        losses.forEach(loss -> lines.add("! " + loss));
         lines.add(summary());
         return lines.stream().map(HumanReadableText::escaped).collect(Collectors.joining("\n"));
     }

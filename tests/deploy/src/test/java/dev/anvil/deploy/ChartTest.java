@@ -271,7 +271,8 @@ class ChartTest {
         Container container =
                 job.getSpec().getTemplate().getSpec().getContainers().getFirst();
         assertThat(container.getArgs())
-                .containsExactly("apply", "/etc/anvil/apply/anvil.yml", "--allow", "/etc/anvil/apply", "--wait", "15m");
+                .containsExactly(
+                        "apply", "/etc/anvil/apply/anvil.yml", "--allow", "/etc/anvil/apply", "--yes", "--wait", "15m");
         assertThat(container.getEnv()).map(EnvVar::getValue).contains("http://" + service + ":50051");
         assertThat(named(objects, ConfigMap.class, "anvil-apply").getData())
                 .containsEntry("anvil.yml", "buckets:\n  photos:\n    versioning: enabled");
