@@ -74,13 +74,24 @@ begin
             and not is_object(version_in(layers_of(p_bucket, at), p_key)));
 end $$;
 
+-- Whether one of the deletions of noncurrent versions at these times has removed this object.
+create or replace function was_version_deleted_at(p_bucket uuid, p_version object_version, p_times timestamptz[])
+returns boolean language plpgsql stable as $$
+begin
+    return is_object(p_version) and exists (
+        select from object_history h
+        where h.bucket_id = p_bucket and h.key = p_version.key and h.until = any (p_times)
+            and (h.version).version_id = p_version.version_id and content_id(h.version) = content_id(p_version));
+end $$;
+
 -- Finds the last run of edits of a key that an undo selects, and returns the rows of the key before and after it. Both
 -- are null if there is no such run. p_first is the row at the time since which the undo looks. Edits that left the key
 -- as it was, such as a second delete marker, neither begin nor interrupt a run. Nor do the tags that others put on
 -- content with which the author has replaced an object.
 --
 -- If the run ends with a deletion, `deleted` is its object, and `deleted_again` tells whether the key was written and
--- deleted afterwards. `effort` estimates the rows read.
+-- deleted afterwards. It is also true if another author, except a lifecycle rule, has deleted the version that would
+-- return. `effort` estimates the rows read.
 create or replace function last_run(
     c bucket_change, b bucket, p_key text, p_first object_version, out before object_version, out after object_version,
     out deleted object_version, out deleted_again boolean, out effort bigint
@@ -90,6 +101,7 @@ declare
     comparisons_left integer := 100;
     in_run boolean := false;
     later_deletions timestamptz[] := '{}';
+    version_deletions timestamptz[] := '{}';
     edit record;
     former object_version;
     result object_version;
@@ -100,10 +112,15 @@ begin
     deleted_again := false;
     for edit in
         select e.at, e.kind, e.at <= c.undo_until and selects_author(c, e.author) as selected,
-            e.at > c.cut or e.noncurrent as ignored, count(*) over () as edits
+            e.at > c.cut or e.noncurrent as ignored, count(*) over () as edits,
+            e.noncurrent and e.kind = 'DELETED' and e.author <> ':lifecycle:' and not selects_author(c, e.author)
+                as other_deleted_version
         from edits_of(b, p_key, c.source_at, null) e
     loop
         effort := greatest(effort, edit.edits);
+        if edit.other_deleted_version then
+            version_deletions := array_append(version_deletions, edit.at);
+        end if;
         continue when edit.ignored;
         if not in_run and not edit.selected and edit.kind = 'DELETED' then
             later_deletions := array_append(later_deletions, edit.at);
@@ -135,6 +152,10 @@ begin
     end loop;
     if is_object(tagged) then
         before := tagged;
+    end if;
+    if version_deletions <> '{}' then
+        deleted_again := deleted_again or was_version_deleted_at(
+            b.bucket_id, case when is_object(before) then before else deleted end, version_deletions);
     end if;
 end $$;
 

@@ -186,7 +186,8 @@ public final class UndoCommand implements Callable<Integer> {
         }
         history.print(ChangeMixin.previewText(summary, Wording.WILL_REVERT, "undoing " + subject));
         if (summary.objects() == 0 && summary.skipped() > 0) {
-            throw new CommandFailure("nothing was changed, because these objects have later changes: undo those first");
+            throw new CommandFailure("nothing was changed, because these objects have later changes: undo those first,"
+                    + " or restore the objects to an earlier time");
         } else if (summary.objects() == 0) {
             throw new CommandFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
                     + "` lists who has changed the bucket");

@@ -114,6 +114,9 @@ class HistoryModelIT {
 
         final List<ModelEdit> edits = new ArrayList<>();
 
+        /** The ids of the contents of which a noncurrent version was deleted. */
+        final Set<Long> deletedVersions = new HashSet<>();
+
         /** When the edits of undos began. */
         final Set<Instant> undos = new HashSet<>();
 
@@ -290,7 +293,8 @@ class HistoryModelIT {
                     select delete_objects(array[jsonb_populate_record(
                         null::deletion, to_jsonb(o) || jsonb_build_object('author', ?::text))], '30s')
                     from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", Author.idOf(author), bucket.id.value(), key);
-            bucket.versionsOf(key).removeLast();
+            Optional.ofNullable(bucket.versionsOf(key).removeLast().content())
+                    .ifPresent(content -> bucket.deletedVersions.add(content.id()));
         }
     }
 
@@ -358,12 +362,27 @@ class HistoryModelIT {
                     && later.stream().anyMatch(edit -> edit.after() == null && !bucket.undos.contains(edit.began()))) {
                 after = CONFLICTING;
             }
+            if (before != null && conflictsWithDeletedVersion(bucket, filter, key, before)) {
+                after = CONFLICTING;
+            }
             Optional.ofNullable(before).ifPresent(content -> beforeRuns.put(key, content));
             Optional.ofNullable(after).ifPresent(content -> afterRuns.put(key, content));
         }
         String prefix = any(List.of("", "", "a/"));
         ChangeRequest request = ChangeRequest.undo(bucket.id, filter, prefix, false);
         start(bucket, request, key -> key.startsWith(prefix), afterRuns, beforeRuns, null);
+    }
+
+    /** The model does not tell versions with the same content apart, so {@link UndoIT} checks which ones conflict. */
+    private boolean conflictsWithDeletedVersion(ModelBucket bucket, UndoFilter filter, String key, Content wanted) {
+        return bucket.change == null
+                && bucket.deletedVersions.contains(wanted.id())
+                && history
+                        .changes
+                        .preview(ChangeRequest.undo(bucket.id, filter, key, true), "")
+                        .getDifferencesList()
+                        .stream()
+                        .anyMatch(Difference::getConflict);
     }
 
     /** Tags of others interrupt a run only if the author has replaced no content before them. */

@@ -106,6 +106,26 @@ class UndoIT {
     }
 
     @Test
+    void anUndoDoesNotBringBackAVersionThatAnotherUserHasDeleted() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        for (Author remover : List.of(ALICE, JOB, Author.LIFECYCLE)) {
+            String key = remover.name();
+            HISTORY.put(bucket, key, 1, UPLOADER);
+            var original = CATALOGUE.find(bucket, key).version();
+            HISTORY.put(bucket, key, 2, JOB);
+            HISTORY.delete(bucket, key, original, remover);
+        }
+        HISTORY.put(bucket, "older", 3, UPLOADER);
+        var older = CATALOGUE.find(bucket, "older").version();
+        HISTORY.put(bucket, "older", 1, UPLOADER);
+        HISTORY.delete(bucket, "older", null, JOB);
+        HISTORY.delete(bucket, "older", older, ALICE);
+
+        assertThat(HISTORY.run(undo(bucket, "job", null)).getConflictsList()).containsExactly("alice");
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("alice", 2L, "job", 1L, "lifecycle", 1L, "older", 1L));
+    }
+
+    @Test
     void aPauseEndsABurstAndAMinuteHasALimitedNumberOfAuthors() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
         CATALOGUE.database.call("""
