@@ -59,7 +59,7 @@ public final class QuotaGuard {
                 .build();
     }
 
-    /** Counts an upload towards the quotas of the bucket and its tenant, or throws if it would exceed one of them. */
+    /** Throws if an upload would exceed a quota of the bucket or its tenant. Its bytes count once they are written. */
     public void admit(Bucket bucket, long objects, long bytes) {
         check(bucket, (usage, quota) -> usage.admit(quota, objects, bytes));
     }
@@ -119,10 +119,15 @@ public final class QuotaGuard {
         });
     }
 
-    /** Reserves the declared length before the first byte, so that uploads do not make each other fail halfway. */
+    /**
+     * Reserves the declared length during the first quarter of the content. Uploads thus do not make each other fail
+     * late, and a client cannot block the others with content that it never sends.
+     */
     private final class MeteredContent extends BulkFilterInputStream {
         /** As much as an object counts towards the quota without any content. */
         private static final int MIN_BYTES = 1_024;
+
+        private static final int RESERVED_PER_BYTE = 4;
 
         private static final class Reservation {
             private final Turnover turnover;
@@ -152,19 +157,22 @@ public final class QuotaGuard {
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            reserve(declaredBytes);
+            reserve(Math.min(declaredBytes, 1));
             int count = in.read(bytes, offset, length);
             if (count > 0) {
-                reserve(readBytes + count);
-                readBytes += count;
+                long received = readBytes + count;
+                reserve(Math.clamp(declaredBytes, received, RESERVED_PER_BYTE * received));
+                readBytes = received;
             }
             return count;
         }
 
         private void reserve(long total) {
+            long needed = Math.max(total, declaredBytes);
             for (Reservation held : reservations) {
-                if (total > held.bytes && !held.turnover.tryReserve(held.quota, total - held.bytes)) {
-                    throw total > held.quota ? RefusalReason.QUOTA_EXCEEDED.failure() : Turnover.exceeded();
+                if (total > held.bytes
+                        && !held.turnover.tryReserve(held.quota, total - held.bytes, needed - held.bytes)) {
+                    throw needed > held.quota ? RefusalReason.QUOTA_EXCEEDED.failure() : Turnover.exceeded();
                 }
                 held.bytes = Math.max(held.bytes, total);
             }
@@ -178,18 +186,16 @@ public final class QuotaGuard {
         }
     }
 
-    /** The usage at the last query, plus what was admitted since. */
+    /** The usage at the last query, plus the objects that were admitted and the bytes that were written since. */
     private static final class EstimatedUsage {
         private final Usage queried;
         private long objects;
         private long bytes;
-        private long confirmedBytes;
 
         EstimatedUsage(Usage usage) {
             this.queried = usage;
             this.objects = usage.getObjects();
             this.bytes = QuotaProtoConverter.usedBytes(usage);
-            this.confirmedBytes = bytes;
         }
 
         synchronized Optional<String> admit(Quota quota, long moreObjects, long moreBytes) {
@@ -207,17 +213,15 @@ public final class QuotaGuard {
                 throw Turnover.exceeded();
             }
             objects += moreObjects;
-            bytes += moreBytes;
             return Optional.empty();
         }
 
         synchronized Optional<String> confirm(Quota quota, long moreBytes) {
             Long maxBytes = quota.bytes();
-            if (maxBytes != null && moreBytes > maxBytes - confirmedBytes) {
-                return Optional.of(describe(maxBytes, confirmedBytes, moreBytes));
+            if (maxBytes != null && moreBytes > maxBytes - bytes) {
+                return Optional.of(describe(maxBytes, bytes, moreBytes));
             }
-            confirmedBytes += moreBytes;
-            bytes = Math.max(bytes, confirmedBytes);
+            bytes += moreBytes;
             return Optional.empty();
         }
 

@@ -34,9 +34,10 @@ final class Turnover {
                 + " space of the replaced content is not free yet: try again in a minute");
     }
 
-    synchronized boolean tryReserve(long quota, long bytes) {
+    /** Reserves {@code bytes} if there is room for {@code needed}, which includes them. */
+    synchronized boolean tryReserve(long quota, long bytes, long needed) {
         leak(quota);
-        boolean fits = running + recent + bytes <= (double) limitFor(quota);
+        boolean fits = running + recent + needed <= (double) limitFor(quota);
         running += fits ? bytes : 0;
         return fits;
     }

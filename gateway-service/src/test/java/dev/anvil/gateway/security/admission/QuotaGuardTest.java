@@ -83,6 +83,7 @@ class QuotaGuardTest {
         Bucket bucket = bucket(bytes(100), Quota.NONE);
         source.usage = Usage.newBuilder().setObjects(1).setBytes(40).build();
         guard.admit(bucket, 1, 60);
+        guard.confirm(bucket, 60);
         assertThatThrownBy(() -> guard.admit(bucket, 1, 1))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
@@ -146,13 +147,26 @@ class QuotaGuardTest {
     @Test
     void uploadsCountForAsLongAsTheyRunAndThenOnlyWithWhatWasSent() throws IOException {
         Bucket bucket = bucket(bytes(MIB), Quota.NONE);
-        try (InputStream first = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[1]));
-                InputStream second = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[1]))) {
-            assertThat(first.read()).isEqualTo(second.read());
+        try (InputStream first = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[MIB / 4]));
+                InputStream second = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[MIB / 4]))) {
+            assertThat(first.readAllBytes()).isEqualTo(second.readAllBytes());
             now.addAndGet(Duration.ofHours(1).toNanos());
             assertSlowedDown(() -> upload(bucket, MIB, MIB));
         }
         upload(bucket, MIB, MIB);
+    }
+
+    @Test
+    void lengthsThatAreOnlyDeclaredDoNotBlockOtherUploads() throws IOException {
+        Bucket bucket = bucket(Quota.NONE, bytes(MIB));
+        guard.admit(bucket, 1, MIB);
+        try (InputStream first = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[1]));
+                InputStream second = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[1]))) {
+            assertThat(first.read()).isEqualTo(second.read());
+
+            upload(bucket, MIB, MIB);
+            guard.admit(bucket, 1, MIB);
+        }
     }
 
     @Test
