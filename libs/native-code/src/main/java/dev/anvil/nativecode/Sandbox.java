@@ -17,13 +17,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Runs a program that may contain hostile code.
  * <a href="https://docs.kernel.org/userspace-api/landlock.html">Landlock</a> limits its files, and on newer kernels
  * also its TCP connections and signals. A seccomp filter refuses all other sockets, through which it could ask systemd
- * or Docker to run commands.
+ * or Docker to run commands. Another one protects the permissions of files, which Landlock does not cover.
  *
  * <p>A small JVM restricts itself and is then replaced by the program. A restricted thread of the calling JVM would
  * pass its limits on to the threads of shared pools.
@@ -46,6 +47,8 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
     private static final int PR_SET_SECCOMP = 22;
     private static final int PR_SET_NO_NEW_PRIVS = 38;
     private static final int SECCOMP_MODE_FILTER = 2;
+    private static final long ALLOW = 0x7fff_0000_0000_0006L;
+    private static final long REFUSE = 0x0005_000d_0000_0006L; // with EACCES
 
     // These are sets of the flags LANDLOCK_ACCESS_* and LANDLOCK_SCOPE_*.
     private static final long READ_AND_EXECUTE = 0xd;
@@ -112,9 +115,11 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
             }
         }
         long[] words = Stream.of(arguments).skip(next).mapToLong(Sandbox::text).toArray();
-        long[] filter = socketFilter();
         require("prctl", PR_SET_NO_NEW_PRIVS, 1);
-        require("prctl", PR_SET_SECCOMP, SECCOMP_MODE_FILTER, struct(filter.length, struct(filter)));
+        boolean arm = "aarch64".equals(System.getProperty("os.arch"));
+        for (long[] filter : List.of(socketFilter(arm), permissionFilter(arm))) {
+            require("prctl", PR_SET_SECCOMP, SECCOMP_MODE_FILTER, struct(filter.length, struct(filter)));
+        }
         require("syscall", RESTRICT_SELF, rules);
         require("execv", words[0], struct(Arrays.copyOf(words, words.length + 1)));
     }
@@ -128,39 +133,46 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
     }
 
     /** Returns a program in classic BPF over {@code struct seccomp_data}. */
-    private static long[] socketFilter() {
-        boolean arm = "aarch64".equals(System.getProperty("os.arch"));
-        long allow = 0x7fff_0000_0000_0006L;
-        long refuse = 0x0005_000d_0000_0006L; // with EACCES
+    private static long[] socketFilter(boolean arm) {
         return new long[] {
             load(4),
             skipIf(arm ? 0xc00000b7 : 0xc000003e),
-            refuse, // the calls of other architectures
+            REFUSE, // the calls of other architectures
             load(0),
             and(0x4000_0000),
             skipIf(0),
-            refuse, // those of x32
+            REFUSE, // those of x32
             load(0),
             skipUnless(425),
-            refuse, // io_uring_setup
+            REFUSE, // io_uring_setup
             skipUnless(arm ? 199 : 53),
-            refuse, // socketpair
+            REFUSE, // socketpair
             skipIf(arm ? 198 : 41),
-            allow, // all but socket
+            ALLOW, // all but socket
             load(16),
             skipIf(2),
-            refuse, // all but AF_INET
+            REFUSE, // all but AF_INET
             load(24),
             and(0xf),
             skipIf(1),
-            refuse, // all but SOCK_STREAM
+            REFUSE, // all but SOCK_STREAM
             load(32),
             skipUnless(0),
-            allow, // the default protocol
+            ALLOW, // the default protocol
             skipIf(6),
-            refuse, // all but TCP
-            allow
+            REFUSE, // all but TCP
+            ALLOW
         };
+    }
+
+    /** Refuses all variants of chmod and chown, and of setxattr and removexattr, which change access control lists. */
+    private static long[] permissionFilter(boolean arm) {
+        LongStream calls = arm
+                ? LongStream.of(52, 53, 452, 54, 55, 5, 6, 7, 463, 14, 15, 16, 466)
+                : LongStream.of(90, 91, 268, 452, 92, 93, 94, 260, 188, 189, 190, 463, 197, 198, 199, 466);
+        LongStream.Builder program = LongStream.builder().add(load(0));
+        calls.forEach(call -> program.add(skipUnless(call)).add(REFUSE));
+        return program.add(ALLOW).build().toArray();
     }
 
     private static long load(long offset) {

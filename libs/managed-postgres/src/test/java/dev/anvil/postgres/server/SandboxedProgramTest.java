@@ -29,8 +29,9 @@ class SandboxedProgramTest {
         Path own = Files.createDirectory(root.resolve("own"));
         Files.writeString(root.resolve("secret"), "key\n");
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            List<Path> shell =
-                    Stream.of("/lib", "/lib64", "/bin/bash").map(Path::of).toList();
+            List<Path> shell = Stream.of("/lib", "/lib64", "/bin/bash", "/bin/chmod")
+                    .map(Path::of)
+                    .toList();
             List<String> command =
                     new ArrayList<>(new Sandbox(shell, List.of(own), OptionalInt.of(server.getLocalPort()))
                             .command(root.resolve("classes")));
@@ -38,6 +39,7 @@ class SandboxedProgramTest {
                     : > own/file && echo -n own > own/done
                     : > other && echo -n ,other >> own/done
                     read < secret && echo -n ,secret >> own/done
+                    /bin/chmod 666 secret && echo -n ,permissions >> own/done
                     /bin/true && echo -n ,program >> own/done
                     : > /dev/udp/127.0.0.1/$0 && echo -n ,udp >> own/done
                     : > /dev/tcp/127.0.0.1/$0 && echo -n ,tcp >> own/done""", String.valueOf(server.getLocalPort())));
