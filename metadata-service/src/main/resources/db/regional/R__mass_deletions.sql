@@ -127,38 +127,51 @@ end $$;
 -- Fewer removals in a minute are never unusual.
 create or replace function least_unusual_rate() returns integer immutable parallel safe return 20;
 
--- Marks a bucket if clients have removed objects at five times the highest rate of the week before, and it has lost at
--- least 1,000 objects, or 100 that were a tenth of it.
+-- The minutes after a time with five times the highest rate of the week before it. Old objects have a rate of their
+-- own, because any writer can raise that of all objects unnoticed, with temporary files.
+create or replace function unusual_minutes(p_bucket uuid, p_after timestamptz) returns setof removal_count
+language sql stable as $$
+    with usual as materialized (
+        select max(objects) as objects, max(old_objects) as old_objects from removal_count
+        where bucket_id = p_bucket and minute <= p_after)
+    select r.* from removal_count r, usual
+    where r.bucket_id = p_bucket and r.minute > p_after
+        and (r.objects >= greatest(least_unusual_rate(), 5 * usual.objects)
+            or r.old_objects >= greatest(least_unusual_rate(), 5 * usual.old_objects))
+$$;
+
+-- Marks a bucket if clients have removed objects at an unusual rate, and it has lost at least 1,000 objects, or 100
+-- that were a tenth of it.
 create or replace function note_mass_deletion(b bucket) returns void language plpgsql as $$
 declare
-    usual bigint;
     unusual record;
     threshold bigint;
     began timestamptz;
+    covered_from timestamptz := b.history_from + interval '1 microsecond';
     lost bigint;
 begin
-    select coalesce(max(objects), 0) into usual from removal_count
-    where bucket_id = b.bucket_id and minute <= now() - interval '1 hour';
     -- The deletions may have begun in the last seconds of the minute before, and ended in the minute after.
     select coalesce(min(minute) filter (where first_change > b.mass_deletion_cleared), min(minute))
             - interval '1 minute' as since,
         max(minute) + interval '2 minutes' as until, sum(objects) as objects
-    into unusual from removal_count
-    where bucket_id = b.bucket_id and objects >= greatest(least_unusual_rate(), 5 * usual)
-        and minute > greatest(now() - interval '1 hour', b.mass_deletion_cleared - interval '1 minute');
+    into unusual from unusual_minutes(b.bucket_id, now() - interval '1 hour')
+    where minute > b.mass_deletion_cleared - interval '1 minute';
     threshold := least(1000, greatest(100, (
         select (objects + unusual.objects) / 10 from bucket_usage where bucket_id = b.bucket_id)));
     select greatest(min(first_change), b.mass_deletion_cleared) into began from removal_count
     where bucket_id = b.bucket_id and minute >= unusual.since;
-    if coalesce(unusual.objects, 0) < threshold or began <= b.history_from then
+    if coalesce(unusual.objects, 0) < threshold then
         return;
-    elsif can_undo_mass_deletion(b) then
+    elsif can_undo_mass_deletion(b) or began < least(covered_from, b.mass_deletion_until) then
         -- The first deletions may be counted after later ones, so a known beginning can still move back.
         began := least(began, b.mass_deletion);
     else
         b.mass_deletion_objects := 0;
     end if;
-    lost := lost_objects(b, began, unusual.until);
+    -- A writer can displace the history, for example by filling a quota. The counts then stand in for it.
+    lost := greatest(
+        case when covered_from < unusual.until then lost_objects(b, greatest(began, covered_from), unusual.until) end,
+        case when began < covered_from then unrestored_removals(b.bucket_id, began, unusual.until, true) end);
     update bucket set
         mass_deletion = began, mass_deletion_until = unusual.until,
         mass_deletion_objects = greatest(lost, b.mass_deletion_objects)
@@ -241,17 +254,14 @@ end $$;
 create or replace function mass_deletion_end(b bucket) returns timestamptz language plpgsql stable as $$
 declare
     first_minute timestamptz := date_trunc('minute', b.mass_deletion);
-    unusual_rate bigint;
     last_minute timestamptz;
 begin
     if b.mass_deletion is null then
         return null;
     end if;
-    select greatest(least_unusual_rate(), 5 * max(objects)) into unusual_rate from removal_count
-    where bucket_id = b.bucket_id and minute <= first_minute - interval '1 hour';
     select min(minute) into last_minute from (
-        select minute, lead(minute) over (order by minute) as next_minute from removal_count
-        where bucket_id = b.bucket_id and minute >= first_minute and objects >= unusual_rate) as unusual
+        select minute, lead(minute) over (order by minute) as next_minute
+        from unusual_minutes(b.bucket_id, first_minute - interval '1 hour') where minute >= first_minute) as unusual
     where next_minute is null or next_minute > minute + interval '1 hour';
     -- The deletions may have ended in the first seconds of the minute after.
     return (

@@ -141,15 +141,20 @@ public final class BucketHistoryStore {
         database.call("select check_clock()");
     }
 
-    /** Returns the latest mass deletions of all buckets that are neither undone nor dismissed. */
-    Map<BucketId, MassDeletion> massDeletions(int limit) {
+    /** Returns the buckets with a mass deletion that is neither undone nor dismissed, the latest first. */
+    List<BucketId> withMassDeletion(int limit) {
+        return database.list((row, _) -> new BucketId(row.getObject(1, UUID.class)), """
+                select bucket_id from bucket where mass_deletion is not null and not closed
+                order by mass_deletion desc limit ?""", limit);
+    }
+
+    Map<BucketId, MassDeletion> massDeletions(List<BucketId> buckets) {
         List<Map.Entry<BucketId, MassDeletion>> rows = database.list(
                 (row, _) -> Map.entry(new BucketId(row.getObject("bucket_id", UUID.class)), massDeletion(row)),
                 """
                         select bucket_id, mass_deletion, mass_deletion_objects, %s from bucket b
-                        where mass_deletion is not null and not closed
-                        order by mass_deletion desc limit ?""".formatted(MASS_DELETION_COLUMNS),
-                limit);
+                        where mass_deletion is not null and bucket_id = any (?)""".formatted(MASS_DELETION_COLUMNS),
+                (Object) buckets.stream().map(BucketId::value).toArray(UUID[]::new));
         return rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

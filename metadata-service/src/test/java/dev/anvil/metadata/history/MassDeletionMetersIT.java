@@ -18,6 +18,8 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +32,7 @@ class MassDeletionMetersIT {
     void theGaugeNamesTheTimeThatUndoesTheDeletionAndEndsWithTheRestore() {
         String tenant = RunningService.fresh("owner");
         String name = RunningService.fresh("bucket");
-        BucketId bucket = createBucket(tenant, name);
+        BucketId bucket = createBucket(createTenant(tenant), name);
         for (int i = 0; i < 260; i++) {
             service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(bucket, "k" + i % 120, 1));
         }
@@ -64,10 +66,34 @@ class MassDeletionMetersIT {
                 .isEmpty();
     }
 
-    private BucketId createBucket(String tenant, String name) {
-        String owner = TenantCatalogueGrpc.newBlockingStub(service.channel())
+    @Test
+    void aTenantCannotDisplaceTheReportOfAnother() {
+        String name = RunningService.fresh("bucket");
+        List<BucketId> marked = new ArrayList<>();
+        marked.add(createBucket(createTenant(RunningService.fresh("owner")), name));
+        String noisy = createTenant(RunningService.fresh("noisy"));
+        for (int i = 0; i < 100; i++) {
+            marked.add(createBucket(noisy, RunningService.fresh("bucket")));
+        }
+        // Deletions from before the history are not examined again.
+        String mark = "update bucket set mass_deletion = now() - interval '1 day' where bucket_id = ?";
+        marked.forEach(bucket -> service.bean(RegionalDatabase.class).update(mark, bucket.value()));
+
+        var reported = service.bean(MassDeletionFinder.class).find();
+        marked.forEach(service.bean(BucketHistoryStore.class)::dismissMassDeletion);
+
+        assertThat(reported)
+                .hasSize(100)
+                .anyMatch(deletion -> deletion.getBucket().equals(name));
+    }
+
+    private String createTenant(String tenant) {
+        return TenantCatalogueGrpc.newBlockingStub(service.channel())
                 .createTenant(CreateTenantRequest.newBuilder().setName(tenant).build())
                 .getTenantId();
+    }
+
+    private BucketId createBucket(String owner, String name) {
         return IdBytesConverter.bucket(BucketCatalogueGrpc.newBlockingStub(service.channel())
                 .createBucket(CreateBucketRequest.newBuilder()
                         .setName(name)

@@ -471,6 +471,54 @@ class UndoIT {
         assertThat(lostBeyondTheLimit(bucket)).isEqualTo(5);
     }
 
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void evictingTheHistoryDoesNotHideALaterMassDeletion(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        IntStream.range(0, 120).forEach(_ -> putAndDelete(bucket, "temporary", JOB));
+        HISTORY.tag(bucket, "k0", "enters the history", JOB);
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+        assertThat(hasMassDeletion(bucket)).isFalse();
+
+        IntStream.range(0, 120).forEach(i -> HISTORY.delete(bucket, "k" + i, null, JOB));
+
+        assertThat(hasMassDeletion(bucket)).isTrue();
+    }
+
+    @Test
+    void aMassDeletionIsReportedEvenIfItsHistoryIsAlreadyEvicted() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        makeOld(bucket);
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 2, JOB));
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+
+        assertThat(hasMassDeletion(bucket)).isTrue();
+
+        HISTORY.histories.dismissMassDeletion(bucket);
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1000, false"})
+    void temporaryFilesDoNotMakeTheRemovalOfOldObjectsUsual(int oldYesterday, boolean reported) {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        CATALOGUE.database.update(
+                "insert into removal_count values (?, now() - interval '1 day', now() - interval '1 day', 1000, ?)",
+                bucket.value(),
+                oldYesterday);
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        makeOld(bucket);
+
+        IntStream.range(0, 120).forEach(i -> HISTORY.delete(bucket, "k" + i, null, i % 2 == 0 ? ALICE : JOB));
+
+        assertThat(hasMassDeletion(bucket)).isEqualTo(reported);
+        String ended = "select mass_deletion_end(b) is not null from bucket b where bucket_id = ?";
+        assertThat(CATALOGUE.database.value(Boolean.class, ended, bucket.value()))
+                .isEqualTo(reported);
+    }
+
     @Test
     void aMassDeletionOutlastsTheHistoryUntilItIsDismissed() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
