@@ -6,7 +6,7 @@ import dev.anvil.status.DriveSpace;
 import dev.anvil.status.SpaceFormatter;
 
 /** The texts of the tile about the space. They are empty while the store does not answer. */
-record SpaceTile(boolean almostFull, String room, String use) {
+public record SpaceTile(boolean almostFull, String room, String use) {
     static SpaceTile of(DriveSpace space, AdminClient server) {
         return StoreHealth.space(server)
                 .map(use -> new SpaceTile(
