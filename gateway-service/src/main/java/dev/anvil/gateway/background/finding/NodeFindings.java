@@ -76,14 +76,14 @@ final class NodeFindings {
                                 + " `anvil admin nodes maintenance " + node.nodeId() + " --end`."));
     }
 
-    /** Giving up a node is advised only if every object is known to be readable without it. */
+    /** Giving up a node is advised only after a long absence, and if every object is readable without it. */
     private static String adviceFor(NodeInfo node, boolean allReadable, String risk) {
         if (node.drives().isEmpty()) {
             return "Other nodes serve its clients. Check the machine and its network.";
         }
         String removal = " If it is gone for good, add a replacement, and then run `anvil admin nodes decommission "
                 + node.nodeId() + " --accept-loss`.";
-        return "Start the node again." + (allReadable ? removal : "") + risk;
+        return "Start the node again." + (allReadable && node.state() == NodeInfo.State.LOST ? removal : "") + risk;
     }
 
     /** All services of a process announce the same text. That of an unreachable node is outdated. */

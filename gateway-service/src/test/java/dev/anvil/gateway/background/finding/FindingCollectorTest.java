@@ -102,8 +102,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
-    void givingUpANodeIsAdvisedOnlyWhileAllObjectsAreKnownToBeReadable() {
+    void givingUpANodeIsAdvisedOnlyWhenItIsLostAndAllObjectsAreKnownToBeReadable() {
         services = List.of(storage("down", "up", 50));
+        assertThat(collector.collect().getFirst().text()).doesNotContain("--accept-loss");
+
+        services = List.of(storage("lost", "up", 50));
         assertThat(collector.collect().getFirst().text()).contains("--accept-loss");
 
         redundancy = report(RedundancyReport.State.UNREADABLE, "3 objects are unreadable");
