@@ -87,7 +87,7 @@ public final class PurgeObjectCommand implements Callable<Integer> {
 
     private String loss(HistoryServiceBlockingStub server) {
         return "This deletes " + HumanReadableText.count(purge(server, true).getVersions(), "version") + " of " + object
-                + " for good, also from snapshots, branches and backups.";
+                + " for good, also from snapshots and branches. Backups keep only its metadata.";
     }
 
     private String describeWipe(@Nullable Instant wipedBy) {
