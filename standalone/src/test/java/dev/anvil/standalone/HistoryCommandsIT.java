@@ -139,6 +139,20 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void anUndoMentionsDeletedUploadsAlsoIfItBringsOtherObjectsBack() {
+        create("mixed-ages", Map.of("old", "1"));
+        anvil("snapshot create mixed-ages before");
+        put("mixed-ages", "fresh", "2");
+        delete("mixed-ages", "old");
+        delete("mixed-ages", "fresh");
+
+        String preview = refused("undo mixed-ages --since before");
+        assertThat(preview).contains("1 to bring back", "the upload and the deletion of 1 object");
+        undo(preview);
+        assertThat(content("mixed-ages")).containsOnlyKeys("old", "fresh");
+    }
+
+    @Test
     void theUsageExplainsWhyASnapshotFillsTheQuota() {
         create("quota-held", Map.of("a", "x".repeat(9 << 10)));
         anvil("snapshot create quota-held kept");

@@ -174,7 +174,7 @@ public final class UndoCommand implements Callable<Integer> {
                 + HistoryOutputFormatter.point(first)
                 + (until == null ? "" : " until " + HistoryOutputFormatter.point(until));
         DifferencePages.Summary summary = change.preview(planned);
-        String advice = keepNew || summary.added() > 0 ? "" : adviceForDeletedUploads(server, request);
+        String advice = keepNew ? "" : adviceForDeletedUploads(server, request, summary.added());
         if (!advice.isEmpty()) {
             if (summary.objects() + summary.skipped() == 0 && !change.isDryRun()) {
                 throw new CommandFailure("nothing was changed: " + advice);
@@ -204,10 +204,10 @@ public final class UndoCommand implements Callable<Integer> {
     }
 
     /** An upload and its deletion cancel each other out. Returns how to get such objects back, if there are any. */
-    private String adviceForDeletedUploads(HistoryServiceBlockingStub server, UndoRequest request) {
+    private String adviceForDeletedUploads(HistoryServiceBlockingStub server, UndoRequest request, long broughtBack) {
         UndoRequest keeping = request.toBuilder().setKeepNew(true).build();
-        long deleted = change.preview(PlannedChange.undo(server, keeping)).added();
-        return deleted == 0
+        long deleted = change.preview(PlannedChange.undo(server, keeping)).added() - broughtBack;
+        return deleted <= 0
                 ? ""
                 : "this period has both the upload and the deletion of " + HumanReadableText.count(deleted, "object")
                         + "\nto undo deletions and overwrites, but not uploads: " + history.undoCommand(keeping);

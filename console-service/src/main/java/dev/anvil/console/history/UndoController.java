@@ -52,10 +52,11 @@ final class UndoController {
         // An upload and its deletion cancel each other out, unless new files are kept.
         model.addAttribute(
                 "deletedUploads",
-                keepNew || summary.added() > 0
+                keepNew || (summary.added() > 0 && !summary.complete())
                         ? 0
                         : ChangeRunner.preview(plan(session, objects, by, since, until, true), 0)
-                                .added());
+                                        .added()
+                                - summary.added());
         Instant earliest = MessageTimes.instant(gateway.history(session)
                 .getHistory(GetHistoryRequest.newBuilder().setBucket(bucket).build())
                 .getEarliest());
