@@ -11,6 +11,7 @@ import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.InviteNodeResponse;
+import dev.anvil.admin.v1.ListLostDrivesRequest;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.admin.v1.RebalancingStatus;
@@ -25,6 +26,7 @@ import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.finding.Finding;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DrainDelays;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.EnumWords;
@@ -93,7 +95,9 @@ final class ClusterController {
                         .count());
         model.addAttribute("space", DriveSpace.of(nodes));
         model.addAttribute("spaceTile", SpaceTile.of(DriveSpace.of(nodes), gateway.administration(session)));
-        model.addAttribute("redundancy", StoreHealth.redundancy(gateway.administration(session)));
+        RedundancyReport redundancy = StoreHealth.redundancy(gateway.administration(session));
+        model.addAttribute("redundancy", redundancy);
+        model.addAttribute("lostDrives", lostDrives(gateway.administration(session), redundancy));
         model.addAttribute("loopback", cluster.getClusterAddress().startsWith("/ip4/127."));
         model.addAttribute(
                 "canInvite",
@@ -102,6 +106,15 @@ final class ClusterController {
                         .getCaller(GetCallerRequest.getDefaultInstance())
                         .getCanInviteNodes());
         return "admin/cluster";
+    }
+
+    /** The list comes from the catalogue, and the page must also work while that is down. */
+    private static List<String> lostDrives(AdminClient server, RedundancyReport redundancy) {
+        return redundancy.isKnown() && redundancy.state() != RedundancyReport.State.COMPLETE
+                ? server.nodes()
+                        .listLostDrives(ListLostDrivesRequest.getDefaultInstance())
+                        .getDriveIdsList()
+                : List.of();
     }
 
     /** Returns the part of the dialog "Add a node" that contains the command for the other machine. */
