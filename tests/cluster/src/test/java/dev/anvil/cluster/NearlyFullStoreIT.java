@@ -138,10 +138,10 @@ class NearlyFullStoreIT {
                 30,
                 () -> IntStream.range(0, 6).forEach(disk -> {
                     up.anvil("admin", "drives", "replace", path(disk)).succeeded();
-                    await().atMost(LIMIT).until(() -> redundancy() == RedundancyReport.State.DEGRADED);
+                    await().atMost(LIMIT).until(() -> !objectsAreComplete());
                     unmount(path(disk));
                     String _ = mount(disk, DISK_MIB + 8);
-                    await().atMost(LIMIT).until(() -> redundancy() == RedundancyReport.State.COMPLETE);
+                    await().atMost(LIMIT).until(this::objectsAreComplete);
                 }));
     }
 
@@ -228,8 +228,12 @@ class NearlyFullStoreIT {
         return StoreHealth.space(up.administration()).orElseThrow();
     }
 
-    private RedundancyReport.State redundancy() {
-        return StoreHealth.redundancy(up.administration()).state();
+    /** These disks are too small for standbys of the catalogue, so the store as a whole is never complete. */
+    private boolean objectsAreComplete() {
+        RedundancyReport report = StoreHealth.redundancy(up.administration());
+        return !report.isCounting()
+                && report.objects().degraded() == 0
+                && report.objects().disks() == 2;
     }
 
     private void put(int bytes) {
