@@ -97,6 +97,7 @@ public final class Failover {
     private Roster roster;
     private Roster saved;
     private Revisions revisions;
+    private Optional<Roster> beforeStart = Optional.empty();
     private TermState state = new TermState();
     private Optional<RunningStep> running = Optional.empty();
     private Map<String, MemberMachine> machines = Map.of();
@@ -197,7 +198,10 @@ public final class Failover {
 
     /** Returns false if the status does not count, because one of the two nodes is outdated. */
     private boolean hear(MemberStatus other, boolean isAnswer) {
-        if (isSingle()
+        if (showsOldImage(other.roster())) {
+            rolledBack = true;
+            adopt(other.roster(), false);
+        } else if (isSingle()
                 && other.primary().filter(MemberStatus.Primary::serves).isPresent()
                 && roster.givesWayTo(other.roster())) {
             adopt(other.roster(), false);
@@ -221,6 +225,23 @@ public final class Failover {
                     primary.promised(other.sender().id(), other.promise().getAsLong()));
         }
         return true;
+    }
+
+    /** Takes the roster that a single member had in its data folder, before it began this generation. */
+    public synchronized void setRosterBeforeStart(Roster before) {
+        beforeStart = Optional.of(before);
+    }
+
+    /**
+     * A single member writes each roster before it publishes it, so no node knows a later one unless the data folder is
+     * an old image. After the start it may have acknowledged writes, and gives way only to a primary that serves.
+     */
+    private boolean showsOldImage(Roster other) {
+        return starting
+                && isSingle()
+                && other.generation().number() != roster.generation().number()
+                && beforeStart.filter(other::supersedes).isPresent()
+                && other.members().stream().anyMatch(member -> !member.address().equals(self.address()));
     }
 
     private boolean isOutdated(MemberStatus other) {

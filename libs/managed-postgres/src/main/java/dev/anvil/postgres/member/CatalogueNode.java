@@ -60,9 +60,6 @@ import org.slf4j.LoggerFactory;
  * thread of its own, so that neither a disk nor Raft can delay the renewal of a lease.
  */
 public final class CatalogueNode implements FailoverGrpcService.Handler, PrimaryWait, AutoCloseable {
-    static final String ROLLED_BACK = "The data folder is older than what other nodes know of it, so this node does not"
-            + " use its catalogue. See \"A machine was rolled back\" in docs/operations/recovery.md";
-
     private static final Logger LOG = LoggerFactory.getLogger(CatalogueNode.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration HURRIED_INTERVAL = Duration.ofMillis(40);
@@ -153,6 +150,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         created.setStarting(starting);
         return created;
+    }
+
+    void setRosterBeforeStart(Roster before) {
+        failover.setRosterBeforeStart(before);
     }
 
     private void acceptSessions() throws IOException {
@@ -283,7 +284,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         acceptSessions();
         MemberFolder.Saved last = folder.read().orElseThrow();
         if (rolledBack) {
-            LOG.warn(ROLLED_BACK);
+            LOG.warn("The data folder is older than what other nodes know of it, so this node does not"
+                    + " use its catalogue. See \"A machine was rolled back\" in docs/operations/recovery.md");
             server.setDataAside();
         } else if (!last.roster().isMember(last.id())
                 || last.roster().generation().equals(roster.generation())) {

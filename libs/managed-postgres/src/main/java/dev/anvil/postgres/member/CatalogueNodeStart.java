@@ -25,16 +25,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds out whether a node has the only catalogue, is one of its members, or has to ask other nodes for it. */
 public final class CatalogueNodeStart {
-    private static final Logger LOG = LoggerFactory.getLogger(CatalogueNodeStart.class);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
-
-    /** Other nodes call about once a second. */
-    private static final Duration WAIT_FOR_CALLS = Duration.ofSeconds(3);
 
     /** The server of a cluster with fewer than three nodes, which has its standbys on the drives. */
     public interface SinglePrimary {
@@ -66,9 +60,6 @@ public final class CatalogueNodeStart {
     public CatalogueNode start(DatabaseSecrets secrets, SingleStart single) throws IOException, InterruptedException {
         String password = secrets.postgresPassword();
         Optional<MemberFolder.Saved> saved = folder.read();
-        if (saved.isPresent() && saved.get().isSingle()) {
-            saved = Optional.of(compareWithCallers(saved.get()));
-        }
         Optional<Enrolment> enrolment = saved.isEmpty() ? enrol() : Optional.empty();
         CatalogueNode node;
         if (enrolment.isPresent()) {
@@ -89,32 +80,14 @@ public final class CatalogueNodeStart {
             SinglePrimary primary = single.run();
             node = new CatalogueNode(
                     options, beginGeneration(options, folder, primary), password, Optional.of(primary), single);
+            saved.map(MemberFolder.Saved::roster).ifPresent(node::setRosterBeforeStart);
         }
         service.serve(node);
         return node;
     }
 
-    /**
-     * A single member writes each roster before it publishes it, so a caller with a later one shows that this folder is
-     * an old image. The node cannot ask, because the image may be from a time when it knew no other node.
-     */
-    private MemberFolder.Saved compareWithCallers(MemberFolder.Saved saved) throws IOException, InterruptedException {
-        Optional<Roster> later = service.awaitCaller(saved.roster().generation().number(), WAIT_FOR_CALLS)
-                .filter(roster -> roster.supersedes(saved.roster()) && hasOtherMember(roster));
-        if (later.isEmpty()) {
-            return saved;
-        }
-        LOG.warn(CatalogueNode.ROLLED_BACK);
-        options.rememberMembers(later.get());
-        return save(MemberFolder.newId(), later.get());
-    }
-
-    private boolean hasOtherMember(Roster roster) {
-        return roster.members().stream().anyMatch(member -> !member.address().equals(options.address()));
-    }
-
     private void requireOtherMember(Roster roster) {
-        if (!hasOtherMember(roster)) {
+        if (roster.members().stream().allMatch(member -> member.address().equals(options.address()))) {
             boolean hasData = EmbeddedPostgres.hasDatabases(options.folder().postgres());
             throw new CommandFailure("this node had the only catalogue of its cluster, but files in "
                     + options.folder().postgres() + " are missing: run `"

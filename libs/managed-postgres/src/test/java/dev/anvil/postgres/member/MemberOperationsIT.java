@@ -145,9 +145,11 @@ class MemberOperationsIT {
         first.close();
         third.close();
 
+        first.startsServices = false;
         restore.call().startAlone();
 
-        assertThat(first.postgres().data()).doesNotExist();
+        await().atMost(LIMIT).until(() -> Files.notExists(first.postgres().data()));
+        first.startServices();
         third.start();
         awaitAnswer(first, "table written", "after the image");
         awaitThreeMembers();

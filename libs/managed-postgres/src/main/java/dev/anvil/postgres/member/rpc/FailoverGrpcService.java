@@ -2,7 +2,6 @@ package dev.anvil.postgres.member.rpc;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.failover.MemberStatus;
-import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork;
 import dev.anvil.failover.raft.RosterJson;
 import dev.anvil.failover.v1.EnrolRequest;
@@ -20,12 +19,8 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,9 +48,6 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
         T of(Handler node) throws IOException;
     }
 
-    /** The rosters of the calls that arrive before there is a handler. Callers repeat those that do not fit. */
-    private final BlockingQueue<Roster> earlyCalls = new ArrayBlockingQueue<>(Roster.SIZE);
-
     private volatile Optional<Handler> handler = Optional.empty();
     private volatile Status refusal = Status.UNAVAILABLE.withDescription("the node is starting");
     private volatile Map<String, String> moved = Map.of();
@@ -68,16 +60,6 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
 
     public void serve(Handler node) {
         handler = Optional.of(node);
-    }
-
-    /** Returns the roster of the first caller that knows this generation or a later one. Use it before serving. */
-    public Optional<Roster> awaitCaller(long generation, Duration limit) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        Roster roster;
-        do {
-            roster = earlyCalls.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } while (roster != null && roster.generation().number() < generation);
-        return Optional.ofNullable(roster);
     }
 
     /** The first node of a new cluster creates the catalogue when all others have said this. */
@@ -105,11 +87,7 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
 
     @Override
     public void exchangeStatus(StatusMessage request, StreamObserver<StatusMessage> response) {
-        MemberStatus caller = FailoverClient.status(request);
-        if (handler.isEmpty()) {
-            boolean _ = earlyCalls.offer(caller.roster());
-        }
-        answer(response, node -> FailoverClient.message(node.answer(caller)));
+        answer(response, node -> FailoverClient.message(node.answer(FailoverClient.status(request))));
     }
 
     @Override
