@@ -236,12 +236,24 @@ class CrashSimulationTest {
                 case 2, 3, 4, 5 -> olderIndex = disk.index().rows();
                 default -> {}
             }
+            Optional<String> last = lastSegment();
             drive = open();
+            if (flips == 0 && last.isPresent() && last.equals(lastSegment())) {
+                assertThat(disk.isSynced(last.get()))
+                        .as("the replayed end of the log is durable")
+                        .isTrue();
+            }
             if (random.nextInt(4) == 0) {
                 // Recovery also writes, and may be interrupted itself.
                 disk = disk.afterPowerLoss();
                 drive = open();
             }
+        }
+
+        private Optional<String> lastSegment() {
+            return disk.list().stream()
+                    .filter(name -> Segment.numberOf(name) > 0)
+                    .max(String::compareTo);
         }
 
         private void check() {

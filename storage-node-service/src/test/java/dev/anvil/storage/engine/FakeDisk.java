@@ -138,6 +138,10 @@ final class FakeDisk implements DriveDirectory {
                 .isTrue();
     }
 
+    boolean isSynced(String name) {
+        return file(name).unsynced.isEmpty();
+    }
+
     void healSectors(String name) {
         file(name).badSectors.clear();
     }
@@ -564,6 +568,8 @@ final class FakeDisk implements DriveDirectory {
         /** Behaves like Linux: after a failed sync all pages count as written, and readers see no difference. */
         @Override
         public synchronized void sync() throws IOException {
+            // To the file, this looks like a process that was killed just before the call.
+            disk.maybeFail("the call of sync");
             List<Change> changes = List.copyOf(unsynced);
             unsynced.clear();
             try {
