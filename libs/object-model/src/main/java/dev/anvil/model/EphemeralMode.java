@@ -9,7 +9,7 @@ public final class EphemeralMode {
 
     private EphemeralMode() {}
 
-    /** Must be called before any service starts, and only if the data folder is deleted when the process ends. */
+    /** Must be called before any service starts, and only for data that is about to be deleted. */
     public static void enable() {
         enabled = true;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.engine;
 
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
@@ -52,6 +53,8 @@ public final class SyntheticDrive {
     }
 
     public static void main(String[] arguments) throws IOException {
+        // The benchmark deletes these drives, and syncs would take most of its time.
+        EphemeralMode.enable();
         long amount = Long.parseLong(arguments[1]);
         for (String folder : List.of(arguments).subList(3, arguments.length)) {
             SyntheticDrive drive = new SyntheticDrive(Path.of(folder), Instant.parse(arguments[2]));
