@@ -6,18 +6,23 @@ import dev.anvil.model.DriveList;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.Superblock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -83,13 +88,11 @@ public final class DriveSelection {
             }
         });
         // The first drive determines the id of the node, so a foreign disk in a known folder must come last.
-        List<Path> foreign = folders.stream()
-                .filter(path -> nodeIn(path)
-                        .flatMap(found -> node.filter(own -> !own.equals(found)))
-                        .isPresent())
+        Map<Path, String> foreign = nodesIn(folders);
+        foreign.values().removeIf(found -> node.map(found::equals).orElse(true));
+        List<Path> ordered = folders.stream()
+                .sorted(Comparator.comparing(foreign::containsKey))
                 .toList();
-        List<Path> ordered =
-                folders.stream().sorted(Comparator.comparing(foreign::contains)).toList();
         return new DriveList(known.node(), ordered, Set.of(), known.removed());
     }
 
@@ -134,7 +137,8 @@ public final class DriveSelection {
                         .filter(other -> isSameFolder(path, other))
                         .findFirst()
                         .or(() -> unnamed.stream()
-                                .filter(other -> nodeIn(other).isEmpty())
+                                .filter(other ->
+                                        new DriveCandidate(other).drive().isEmpty())
                                 .findFirst())
                         .ifPresentOrElse(former -> folders.set(folders.indexOf(former), path), () -> folders.add(path));
             }
@@ -182,12 +186,18 @@ public final class DriveSelection {
 
     /** Returns the node to which most of the drives belong, and among equals the first. */
     private static Optional<String> commonNode(List<Path> folders) {
-        List<String> nodes =
-                folders.stream().flatMap(path -> nodeIn(path).stream()).toList();
+        Collection<String> nodes = nodesIn(folders).values();
         return nodes.stream().max(Comparator.comparingInt(node -> Collections.frequency(nodes, node)));
     }
 
-    private static Optional<String> nodeIn(Path folder) {
-        return new DriveCandidate(folder).drive().map(drive -> drive.node().toString());
+    /** Leaves out the folders that cannot be read. The storage node reports the reason. */
+    private static Map<Path, String> nodesIn(List<Path> folders) {
+        Map<Path, CompletableFuture<Optional<Superblock>>> reads = new LinkedHashMap<>();
+        folders.forEach(path -> reads.put(path, new DriveCandidate(path).readInBackground()));
+        Map<Path, String> nodes = new LinkedHashMap<>();
+        reads.forEach((path, read) -> read.exceptionally(_ -> Optional.empty())
+                .join()
+                .ifPresent(drive -> nodes.put(path, drive.node().toString())));
+        return nodes;
     }
 }

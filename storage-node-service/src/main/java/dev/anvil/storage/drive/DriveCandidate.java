@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /** A folder that an operator offers as a drive. Its checks write nothing, and throw {@link DriveRefused}. */
@@ -27,6 +29,22 @@ public record DriveCandidate(Path folder) {
     private static final Pattern RESERVED = Pattern.compile("[,{}\\p{Cntrl}]|\\s$");
 
     private static final Path ROOT = Path.of("/");
+
+    /**
+     * Reads the superblock on a thread of its own, so that a start can read all drives at once. Finding it means
+     * listing the folder, which takes seconds on a full rotating disk.
+     */
+    public CompletableFuture<Optional<Superblock>> readInBackground() {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return SuperblockStore.in(folder).read();
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon().name("superblock-" + folder.getFileName())::start);
+    }
 
     /** Returns empty if the folder has no drive or cannot be read. The storage node reports the reason. */
     public Optional<Superblock> drive() {

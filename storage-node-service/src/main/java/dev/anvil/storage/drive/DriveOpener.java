@@ -26,11 +26,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -92,19 +94,16 @@ final class DriveOpener implements AutoCloseable {
 
     synchronized LocalDrives openAll() {
         List<LocalDrive> drives = new ArrayList<>();
-        List<Claim> claims = new ArrayList<>();
-        List<Path> missingFolders = new ArrayList<>();
-        for (Path folder : settings.folders()) {
-            if (settings.hasExplicitFolders() && Files.notExists(folder)) {
-                missingFolders.add(folder);
-            } else {
-                claim(folder, claims, drives);
-            }
-        }
+        List<Path> missingFolders = settings.folders().stream()
+                .filter(folder -> settings.hasExplicitFolders() && Files.notExists(folder))
+                .toList();
+        List<Path> others = new ArrayList<>(settings.folders());
+        others.removeAll(missingFolders);
+        List<Claim> claims = claimAll(others, drives);
         if (claims.stream().anyMatch(claim -> claim.superblock().isPresent())) {
             missingFolders.forEach(folder -> drives.add(refused(folder, Optional.empty(), notMounted(folder))));
         } else {
-            missingFolders.forEach(folder -> claim(folder, claims, drives));
+            claims.addAll(claimAll(missingFolders, drives));
         }
         // The first drive with a superblock determines the id of the node. If there is none, this is a new node.
         NodeId node = claims.stream()
@@ -235,7 +234,9 @@ final class DriveOpener implements AutoCloseable {
         release(folder);
         Set<DriveId> ids = new HashSet<>(others);
         try {
-            return withKnownId(await(open(claim(folder), node, ids, knownDrives.in(folder)), LOAD_WAIT), ids);
+            lock(folder);
+            Claim claim = new Claim(folder, superblockIn(folder));
+            return withKnownId(await(open(claim, node, ids, knownDrives.in(folder)), LOAD_WAIT), ids);
         } catch (StorageFailure | IOException e) {
             return withKnownId(refused(folder, Optional.empty(), e), ids);
         }
@@ -303,12 +304,25 @@ final class DriveOpener implements AutoCloseable {
                 "no drive can be opened; " + String.join("; ", problems));
     }
 
-    private void claim(Path folder, List<Claim> claims, List<LocalDrive> refused) {
-        try {
-            claims.add(claim(folder));
-        } catch (StorageFailure | IOException e) {
-            refused.add(refused(folder, Optional.empty(), e));
+    private List<Claim> claimAll(List<Path> wanted, List<LocalDrive> refused) {
+        Map<Path, CompletableFuture<Optional<Superblock>>> reads = new LinkedHashMap<>();
+        for (Path folder : wanted) {
+            try {
+                lock(folder);
+                reads.put(folder, new DriveCandidate(folder).readInBackground());
+            } catch (StorageFailure | IOException e) {
+                reads.put(folder, CompletableFuture.failedFuture(e));
+            }
         }
+        List<Claim> claims = new ArrayList<>();
+        reads.forEach((folder, read) -> {
+            try {
+                claims.add(new Claim(folder, read.join()));
+            } catch (CompletionException e) {
+                refused.add(refused(folder, Optional.empty(), Objects.requireNonNull(e.getCause())));
+            }
+        });
+        return claims;
     }
 
     /**
@@ -321,13 +335,12 @@ final class DriveOpener implements AutoCloseable {
                 + " for a new, empty drive");
     }
 
-    private Claim claim(Path folder) throws IOException {
+    private void lock(Path folder) throws IOException {
         if (Files.notExists(folder)) {
             requireMounted(folder);
         }
         FileSystemDriveDirectory.createFolder(folder);
         registerForClose(folder, DriveLock.take(folder));
-        return new Claim(folder, superblockIn(folder));
     }
 
     private void requireMounted(Path folder) throws IOException {

@@ -3,12 +3,14 @@ package dev.anvil.storage.drive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +54,26 @@ class DriveOpenerTest {
                     .isEqualTo(4 * FileSystemDriveDirectory.DIRECT_READ_BYTES
                             + 2 * FileSystemDriveDirectory.DIRECT_WRITE_BYTES);
         }
+    }
+
+    /** A listing shows in the memory that its thread allocates for the names. */
+    @Test
+    void startLeavesTheListingOfEachFolderToAnotherThread() throws IOException {
+        long withoutFiles = Math.min(bytesAllocatedByAStart(), bytesAllocatedByAStart());
+        for (int i = 0; i < 2_000; i++) {
+            Files.createFile(root.resolve("disk-1").resolve("x".repeat(240) + i));
+        }
+
+        assertThat(bytesAllocatedByAStart() - withoutFiles).isLessThan(1 << 20);
+    }
+
+    private long bytesAllocatedByAStart() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        try (DriveOpener opener = opener("disk-1")) {
+            assertThat(opener.openAll().open()).hasSize(1);
+        }
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     @Test
