@@ -114,17 +114,18 @@ public final class Drive implements AutoCloseable {
         syncStall = new StallDetector(clock);
         maintenanceStall = new StallDetector(clock);
         spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
-        spares.adopt();
+        ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
+        List<String> names = directory.list();
+        spares.adopt(names, readErrors);
         SegmentFiles files = new SegmentFiles(directory);
         log = new SegmentLog(directory, superblock.drive(), settings, random, spares, segments, files);
-        ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
-        WipeCheckpoint wiped = new WipeCheckpoint(directory);
+        WipeCheckpoint wiped = new WipeCheckpoint(directory, names);
         store = directory.openIndex(superblock.drive());
         index = new ShardIndex(store, segments, health);
         ShardIndexRecovery recovery = new ShardIndexRecovery(
                 directory, superblock.drive(), segments, index, quarantine, readErrors, wiped, progress);
         try {
-            warnings = recovery.run();
+            warnings = recovery.run(names);
             measureSpace();
         } catch (IOException | RuntimeException | Error e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.
@@ -315,13 +316,18 @@ public final class Drive implements AutoCloseable {
     }
 
     /**
-     * Deletes shards, including open ones. Completes when the deletion is durable, with the number of shards that
-     * existed. Unknown shards are ignored.
+     * Durably deletes shards, including open ones, and returns how many of them existed. Other writes get their turn
+     * between the steps.
      */
-    public CompletableFuture<Integer> delete(Collection<ShardId> shards) {
+    public int deleteInSteps(Collection<ShardId> shards) {
         requireNoStall();
-        // This brings the rows into the cache, so that other writers do not wait for the seeks.
-        var _ = sealedAmong(shards);
+        return executor.read(() -> deletion.stepsFor(shards)).stream()
+                .mapToInt(step -> delete(step).join())
+                .sum();
+    }
+
+    /** Deletes the shards in one commit. */
+    CompletableFuture<Integer> delete(Collection<ShardId> shards) {
         return runWrite(lock, () -> deletion.delete(shards));
     }
 

@@ -1,15 +1,20 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.DriveProbe;
 import dev.anvil.storage.engine.disk.WriteLostException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Distinguishes unreadable sectors from a failed drive. Large drives lose a sector now and then; its data is lost, and
@@ -33,6 +38,39 @@ final class ReadErrorClassifier {
         this.directory = directory;
         this.health = health;
         this.clock = clock;
+    }
+
+    /**
+     * Opens a file while the drive is loading. Returns null if the file is damaged while the rest of the drive works.
+     */
+    @Nullable
+    DriveFile openUnlessDamaged(String name) throws IOException {
+        try {
+            return directory.open(name);
+        } catch (IOException e) {
+            if (!mayBeDamage(e) || opensForReading(name)) {
+                throw e;
+            }
+            add(name, 0, e);
+            return null;
+        }
+    }
+
+    private boolean opensForReading(String name) {
+        try (DriveFile _ = directory.openReadOnly(name)) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** The other errors say nothing about the shards. A missing file causes a rebuild when the drive is reopened. */
+    static boolean mayBeDamage(IOException e) {
+        return switch (e) {
+            case NoSuchFileException _, AccessDeniedException _ -> false;
+            case FileSystemException other -> !String.valueOf(other.getReason()).contains("Too many open files");
+            default -> false;
+        };
     }
 
     /**

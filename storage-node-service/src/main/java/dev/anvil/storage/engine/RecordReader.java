@@ -11,8 +11,6 @@ import dev.anvil.storage.engine.segment.SegmentFooter;
 import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -110,21 +108,12 @@ final class RecordReader {
             if (e instanceof NoSuchFileException && segment.is(Segment.Flag.DROPPING)) {
                 return null;
             }
-            if (!mayBeDamage(e)) {
+            if (!ReadErrorClassifier.mayBeDamage(e)) {
                 throw health.fail("opening " + segment.name(), e);
             }
             readErrors.add(segment.name(), 0, e);
             return null;
         }
-    }
-
-    /** The other errors say nothing about the shards. A missing file causes a rebuild when the drive is reopened. */
-    private static boolean mayBeDamage(IOException e) {
-        return switch (e) {
-            case NoSuchFileException _, AccessDeniedException _ -> false;
-            case FileSystemException other -> !String.valueOf(other.getReason()).contains("Too many open files");
-            default -> false;
-        };
     }
 
     /** Returns the number of corrupt records since the drive was opened. */

@@ -5,6 +5,7 @@ import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Deletes sealed shards. The operation is durable and idempotent. Requires the drive's lock. */
 final class ShardDeleter {
+    /** A commit updates the index for each unit of a deleted shard, and all writes of the drive wait for it. */
+    private static final int UNITS_PER_STEP = 16_384;
+
     private final RecordAppender appender;
     private final GroupCommit commits;
     private final ShardIndex index;
@@ -32,6 +36,22 @@ final class ShardDeleter {
         this.index = index;
         this.openShards = openShards;
         this.quarantine = quarantine;
+    }
+
+    /** Call it without the lock: it brings the rows into the cache, so that writers do not wait for the seeks. */
+    List<List<ShardId>> stepsFor(Collection<ShardId> shards) {
+        List<List<ShardId>> steps = new ArrayList<>();
+        long units = 0;
+        for (ShardId shard :
+                shards.stream().sorted(Comparator.comparing(ShardId::value)).toList()) {
+            if (steps.isEmpty() || units >= UNITS_PER_STEP) {
+                steps.add(new ArrayList<>());
+                units = 0;
+            }
+            steps.getLast().add(shard);
+            units += index.find(shard).units();
+        }
+        return steps;
     }
 
     /**

@@ -75,9 +75,9 @@ final class ShardIndexRecovery {
     }
 
     /** Returns descriptions of the unreadable parts, for operators. */
-    List<String> run() throws IOException {
+    List<String> run(List<String> names) throws IOException {
         index.load();
-        int[] files = directory.list().stream()
+        int[] files = names.stream()
                 .mapToInt(Segment::numberOf)
                 .filter(number -> number > 0)
                 .sorted()
@@ -89,8 +89,12 @@ final class ShardIndexRecovery {
         boolean rebuilding = count > (segments.all().isEmpty() ? 1 : 2 * ShardIndex.CHECKPOINT_SEGMENTS);
         for (int i = first; i < files.length; i++) {
             progress = new LoadProgress(rebuilding, (int) (100L * (i - first) / count));
-            try (DriveFile file = directory.open(Segment.nameOf(files[i]))) {
-                replay(files[i], file, i == files.length - 1);
+            try (DriveFile file = readErrors.openUnlessDamaged(Segment.nameOf(files[i]))) {
+                if (file == null) {
+                    ignore(files[i], true);
+                } else {
+                    replay(files[i], file, i == files.length - 1);
+                }
             }
         }
         index.forEachIncomplete(this::abort);
@@ -113,8 +117,10 @@ final class ShardIndexRecovery {
                 require(segment.is(Flag.DROPPING), segment.number(), "is missing");
                 update(update -> update.remove(segment));
             } else if (segment.is(Flag.UNRECOGNIZED)) {
-                try (ReadableFile file = tolerant(directory.open(segment.name()), segment.name())) {
-                    require(readHeader(file).isEmpty(), segment.number(), "has become readable");
+                try (ReadableFile file = readErrors.openUnlessDamaged(segment.name())) {
+                    boolean unreadable = file == null
+                            || readHeader(tolerant(file, segment.name())).isEmpty();
+                    require(unreadable, segment.number(), "has become readable");
                 }
             }
             require(!segment.is(Flag.HELD), segment.number(), "has shards that were unreadable at the last start");
@@ -144,14 +150,11 @@ final class ShardIndexRecovery {
         }
         OptionalLong salt =
                 header.isPresent() ? OptionalLong.of(header.get().salt()) : saltOfRecords(bytes, file.size());
-        Segment segment = adopt(number, salt.orElse(0));
         if (salt.isEmpty()) {
-            segment.set(Flag.UNRECOGNIZED, true);
-            segment.set(Flag.HELD, !bytes.isFullyReadable());
-            hasUnreadableRecords |= !bytes.isFullyReadable();
-            add(segment, List.of(), RecordHeader.SIZE);
+            ignore(number, !bytes.isFullyReadable());
             return;
         }
+        Segment segment = adopt(number, salt.getAsLong());
         if (header.isEmpty()) {
             warnings.add(name + " has no readable header; it was recovered from its records");
             segment.set(Flag.DAMAGED, true);
@@ -169,6 +172,14 @@ final class ShardIndexRecovery {
         } else {
             add(segment, listed, file.size() - SegmentFooter.recordSize(listed.size()));
         }
+    }
+
+    private void ignore(int number, boolean mayBecomeReadable) throws IOException {
+        Segment segment = adopt(number, 0);
+        segment.set(Flag.UNRECOGNIZED, true);
+        segment.set(Flag.HELD, mayBecomeReadable);
+        hasUnreadableRecords |= mayBecomeReadable;
+        add(segment, List.of(), RecordHeader.SIZE);
     }
 
     private Segment adopt(int number, long salt) throws IOException {

@@ -51,15 +51,17 @@ final class SpareSegments {
     }
 
     /** Takes over the files that an earlier process left. */
-    void adopt() throws IOException {
+    void adopt(List<String> names, ReadErrorClassifier readErrors) throws IOException {
         // A killed process may not have made its last renames durable.
         directory.syncDirectory();
-        for (String name : directory.list()) {
+        for (String name : names) {
             int number = numberOf(name);
             if (number > 0) {
                 reserveNumber(number);
-                try (DriveFile file = directory.open(name)) {
-                    add(new Spare(name, file.size(), true));
+                try (DriveFile file = readErrors.openUnlessDamaged(name)) {
+                    if (file != null) {
+                        add(new Spare(name, file.size(), true));
+                    }
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The number of the first segment that may record the deletion of a shard that is not wiped yet. It is stored as the
@@ -13,9 +14,9 @@ final class WipeCheckpoint {
     private final DriveDirectory directory;
     private int segment;
 
-    WipeCheckpoint(DriveDirectory directory) throws IOException {
+    WipeCheckpoint(DriveDirectory directory, List<String> names) {
         this.directory = directory;
-        segment = directory.list().stream()
+        segment = names.stream()
                 .filter(name -> name.startsWith(PREFIX) && name.matches(PREFIX + "([1-9]\\d{0,8}|1\\d{9})"))
                 .mapToInt(name -> Integer.parseInt(name.substring(PREFIX.length())))
                 .max()

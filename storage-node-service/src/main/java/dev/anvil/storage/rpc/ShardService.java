@@ -126,7 +126,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             List<ShardId> shards = request.getShardIdsList().stream()
                     .map(IdProtoConverter::shard)
                     .toList();
-            int deleted = drive.delete(shards).join();
+            int deleted = drive.deleteInSteps(shards);
             logDeletion(request.getDriveId(), shards, request.getReason(), deleted);
             out.onNext(DeleteShardsResponse.newBuilder().setDeleted(deleted).build());
             out.onCompleted();

@@ -13,6 +13,7 @@ import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to the files of RocksDB cannot harm a drive. */
@@ -153,6 +155,43 @@ class IndexFilesTest {
         assertThat(corrupt).hasSize(255);
         assertThat(on.drive.delete(corrupt).join()).isEqualTo(255);
         assertThat(on.drive.failure()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true, 345", "3, true, 510", "3, false, 510"})
+    void segmentThatCannotBeOpenedBlocksNeitherAStartNorARebuild(int number, boolean withoutIndex, int remaining)
+            throws IOException {
+        on.write(600, 4_000);
+        on.close();
+        Path segment = folder.resolve(Segment.nameOf(number));
+        Path content = Files.move(segment, folder.resolve("content"));
+        Files.createSymbolicLink(segment, segment);
+        if (withoutIndex) {
+            removeIndex();
+        }
+
+        for (int start = 0; start < 2; start++) {
+            on.open(_ -> {});
+            assertThat(on.drive.status().shards()).isEqualTo(remaining + start);
+            assertThat(on.drive.status().warnings()).singleElement().asString().contains(Segment.nameOf(number));
+            on.write(1, 10);
+            on.close();
+        }
+
+        Files.move(content, segment, StandardCopyOption.REPLACE_EXISTING);
+        on.open(_ -> {});
+        on.assertContent();
+    }
+
+    @Test
+    void spareFileThatCannotBeOpenedDoesNotBlockAStart() throws IOException {
+        on.close();
+        Files.createSymbolicLink(folder.resolve("spare-99"), Path.of("spare-99"));
+
+        on.open(_ -> {});
+
+        on.write(1, 10);
+        on.assertContent();
     }
 
     @Test

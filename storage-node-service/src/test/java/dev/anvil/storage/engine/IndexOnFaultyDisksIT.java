@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -108,6 +109,26 @@ class IndexOnFaultyDisksIT {
         on.assertContent();
         assertThat(on.drive.failure()).isEmpty();
         assertThat(on.drive.rebuildReason()).isEmpty();
+    }
+
+    @Test
+    void rebuildOnAFullDiskUsesTheSpaceOfTheDamagedIndexOrWaitsForSpace() throws IOException {
+        DriveInFolder on = driveIn(disk.folder());
+        on.close();
+        SyntheticDrive synthetic = new SyntheticDrive(disk.folder().resolve("drive-0"), Instant.now());
+        synthetic.fill(400_000);
+        disk.fill();
+        assertThatThrownBy(() -> on.open(_ -> {})).hasMessageContaining("no free space for its index");
+        disk.free();
+        on.open(_ -> {});
+        on.close();
+
+        // This discards the index.
+        synthetic.fill(0);
+        disk.fill();
+        on.open(_ -> {});
+
+        assertThat(on.drive.status().shards()).isEqualTo(400_000);
     }
 
     @Test

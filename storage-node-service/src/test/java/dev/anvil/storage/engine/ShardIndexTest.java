@@ -2,6 +2,7 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
@@ -18,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ShardIndexTest {
     /** A segment takes 15 units of this size. */
@@ -264,6 +267,27 @@ class ShardIndexTest {
 
         assertThat(on.disk.index().largestWrite).isLessThan(70_000);
         assertThat(on.drive.status().shards()).isZero();
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void writeWaitsOnlyForOneStepOfAHugeDeletion() {
+        List<ShardId> ids = interleavedShards(40_000).stream().map(Shard::id).toList();
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        on.disk.afterWrite(() -> begun.complete(null));
+        CompletableFuture<Integer> deleted = CompletableFuture.supplyAsync(
+                () -> on.drive.deleteInSteps(ids), Thread.ofPlatform().daemon()::start);
+        begun.join();
+
+        on.sealed(1);
+
+        assertThat(on.drive.missing(ids)).hasSize(17);
+        await().until(() -> {
+            on.drive.commit();
+            return deleted.isDone();
+        });
+        assertThat(deleted).isCompletedWithValue(40);
+        assertThat(on.drive.status().shards()).isOne();
     }
 
     @Test

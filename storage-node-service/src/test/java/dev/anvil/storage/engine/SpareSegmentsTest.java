@@ -6,6 +6,7 @@ import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class SpareSegmentsTest {
             disk.rename(Segment.nameOf(1), "spare-1");
 
             SpareSegments spares = new SpareSegments(disk, 100, 0);
-            spares.adopt();
+            spares.adopt(disk.list(), new ReadErrorClassifier(disk, new DriveHealth("test"), InstantSource.system()));
             assertThat(spares.renameTo(Segment.nameOf(2), ByteBuffer.allocate(64)))
                     .isNotNull();
             assertThat(disk.afterPowerLoss().list()).as("seed %d", seed).doesNotContain(Segment.nameOf(1));
