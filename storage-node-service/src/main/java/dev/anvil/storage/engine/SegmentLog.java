@@ -112,7 +112,7 @@ final class SegmentLog implements AutoCloseable {
         long position = segment.end();
         prepareZeros(position + size, size);
         ByteBuffer[] buffers = new ByteBuffer[payload.length + 2];
-        buffers[0] = header.encode(segment.salt(), position);
+        buffers[0] = header.encode(segment.salt(), position, segment.indexedEnd());
         System.arraycopy(payload, 0, buffers, 1, payload.length);
         buffers[payload.length + 1] = ByteBuffer.allocate(size - RecordHeader.SIZE - header.length());
         activeFile().file().write(position, buffers);

@@ -267,7 +267,7 @@ final class ShardIndexRecovery {
             return;
         }
         // A crash leaves gaps among the last writes, which is no reason to alert an operator.
-        if (scan.brokenBytes() > 0 && !isLast) {
+        if (isLast ? scan.hasLostSyncedBytes() : scan.brokenBytes() > 0) {
             warnings.add(segment.name() + " has " + scan.brokenBytes() + " unrecognized bytes between records");
         }
         if (isLast) {

@@ -359,7 +359,7 @@ class DriveTest {
             assertReadable(whole);
             assertThat(drive.contains(cut.id())).isFalse();
             assertThat(drive.missing(List.of(whole.id(), cut.id()))).containsExactly(cut.id());
-            assertThat(drive.status().warnings()).noneMatch(damage -> damage.contains("have missing units"));
+            assertThat(drive.status().warnings()).isEmpty();
         }
     }
 

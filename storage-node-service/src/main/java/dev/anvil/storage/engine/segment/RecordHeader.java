@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The 64 bytes before every payload. The checksum covers salt and position, so that a record from another place, or one
  * that a user stored in an object, is not mistaken for a record of this place.
  * <pre>
- *  0 magic   4 type   5 three zero bytes   8 id, 16 bytes   24 number   28 payload length
+ *  0 magic   4 type   5 synced end / 64   8 id, 16 bytes   24 number   28 payload length
  * 32 salt   40 position   48 total   56 CRC32C of the payload   60 CRC32C of the 60 bytes before
  * </pre>
  *
@@ -69,6 +69,10 @@ public record RecordHeader(
         return header.getLong(header.position() + SALT_AT);
     }
 
+    static long syncedEndOf(ByteBuffer header) {
+        return (header.getInt(header.position() + 4) & 0xff_ffffL) * SIZE;
+    }
+
     /** Returns the salt of the record that starts here, or empty if none does. */
     public static OptionalLong saltAt(long position, ByteBuffer buffer) {
         if (buffer.remaining() < SIZE) {
@@ -101,10 +105,14 @@ public record RecordHeader(
     }
 
     public ByteBuffer encode(long salt, long position) {
+        return encode(salt, position, 0);
+    }
+
+    /** @param syncedEnd the segment is durable up to there, so a crash cannot explain a gap before it */
+    public ByteBuffer encode(long salt, long position, long syncedEnd) {
         ByteBuffer buffer = ByteBuffer.allocate(SIZE)
                 .putInt(MAGIC)
-                .put(type.code())
-                .position(8)
+                .putInt(type.code() << 24 | (int) (syncedEnd / SIZE))
                 .putLong(idHigh)
                 .putLong(idLow)
                 .putInt(number)

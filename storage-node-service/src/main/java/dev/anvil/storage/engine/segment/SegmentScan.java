@@ -22,6 +22,8 @@ public final class SegmentScan {
     private final List<SegmentEntry> entries = new ArrayList<>();
     private long end = RecordHeader.SIZE;
     private long brokenBytes;
+    private long firstGap = Long.MAX_VALUE;
+    private long syncedEnd;
 
     private SegmentScan(ReadableFile bytes, long fileSize, long salt) {
         this.bytes = bytes;
@@ -48,6 +50,11 @@ public final class SegmentScan {
     /** Returns the number of corrupt bytes between intact records. */
     public long brokenBytes() {
         return brokenBytes;
+    }
+
+    /** A crash leaves gaps too, but only behind the last sync. */
+    public boolean hasLostSyncedBytes() {
+        return firstGap < syncedEnd;
     }
 
     private void run() throws IOException {
@@ -77,6 +84,10 @@ public final class SegmentScan {
         if (!header.matches(payload)) {
             return 0;
         }
+        if (position > end) {
+            firstGap = Math.min(firstGap, end);
+        }
+        syncedEnd = RecordHeader.syncedEndOf(window);
         brokenBytes += position - end;
         end = position + header.recordSize();
         entries.add(SegmentEntry.of(header, position));
