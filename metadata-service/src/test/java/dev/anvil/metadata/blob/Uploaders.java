@@ -93,7 +93,8 @@ final class Uploaders {
                 .jdbc
                 .sql("select part_number, etag from upload_part where bucket_id = ? and upload_id = ? order by 1")
                 .params(upload.bucket().value(), upload.id().value())
-                .query((row, _) -> new CompletedPart(row.getInt(1), new ETag(row.getString(2)), List.of()))
+                .query((row, _) -> new CompletedPart(
+                        row.getInt(1), new ETag(RegionalCatalogue.DIGESTS.decryptTag(row.getString(2))), List.of()))
                 .list()
                 .stream()
                 .filter(_ -> state.random().nextInt(4) > 0)
