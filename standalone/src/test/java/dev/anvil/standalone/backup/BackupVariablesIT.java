@@ -76,7 +76,9 @@ class BackupVariablesIT {
                     "insert into backup (name, place, finished, tested) values (?, ?, now(), true)",
                     name,
                     data.toString());
-            assertThat(unconfirmedRestore(name, data)).isEmpty();
+            assertThat(unconfirmedRestore(name, data))
+                    .startsWith("A restore undoes")
+                    .doesNotContain("WARNING");
 
             execute(source.regional(), "update backup set losses = '{PURGE}', purged_blobs = 3, purged_bytes = 2048");
             assertThat(unconfirmedRestore(name, data)).contains("is incomplete", "up to 3 objects with 2.0 KiB");

@@ -261,7 +261,7 @@ class BackupIT {
     void firstBackupBecomesOverdueAlthoughTheInstanceRestarts() throws Exception {
         String url = newDatabase("scheduled");
         DataSource database = PostgresSession.dataSource(url);
-        assertThat(Schema.REGIONAL.createTables(database, "1")).isTrue();
+        Schema.REGIONAL.migrate(database);
         CatalogueCopiesReader status = new CatalogueCopiesReader(Map.of(Schema.REGIONAL, database));
         try (BackupRows rows = BackupRows.open(new DatabaseUrls(url, url))) {
             rows.noteSchedule(Duration.ofDays(1));
