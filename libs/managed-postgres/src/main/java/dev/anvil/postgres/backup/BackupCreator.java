@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -123,7 +124,8 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
     /**
      * Returns the backups that have {@code keep} newer ones. Backups without a file supersede none, and those without
      * objects only their like. Ages do not matter, so neither a wrong clock nor a long outage costs a backup.
-     * The newest complete backup with objects always stays. Keeping more would let purges prevent every deletion.
+     * Of those with objects, the newest complete and the newest tested one always stay. Keeping more would let purges
+     * or a lack of space prevent every deletion.
      */
     static List<BackupName> superseded(List<BackupRows.Row> newestFirst, Set<BackupName> files, int keep) {
         List<BackupName> superseded = new ArrayList<>();
@@ -137,10 +139,13 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
                 newerWithObjects += row.hasObjects() ? 1 : 0;
             }
         }
-        newestFirst.stream()
-                .filter(row -> row.isComplete() && row.hasObjects() && files.contains(row.name()))
-                .findFirst()
-                .ifPresent(row -> superseded.remove(row.name()));
+        for (Predicate<BackupRows.Row> quality :
+                List.<Predicate<BackupRows.Row>>of(BackupRows.Row::isComplete, BackupRows.Row::tested)) {
+            newestFirst.stream()
+                    .filter(row -> quality.test(row) && row.hasObjects() && files.contains(row.name()))
+                    .findFirst()
+                    .ifPresent(row -> superseded.remove(row.name()));
+        }
         return superseded;
     }
 }

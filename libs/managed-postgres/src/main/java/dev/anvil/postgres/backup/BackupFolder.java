@@ -2,6 +2,7 @@ package dev.anvil.postgres.backup;
 
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,13 +38,16 @@ record BackupFolder(Path folder) implements BackupPlace {
     public void write(BackupName name, long estimatedBytes, Source source)
             throws IOException, SQLException, InterruptedException {
         Path partial = partial(name);
-        try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE_NEW)) {
-            source.writeTo(out);
+        // After a hang, the catalogue has forgotten this backup, so no later one would delete the file.
+        try (Closeable _ = () -> Files.deleteIfExists(partial)) {
+            try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE_NEW)) {
+                source.writeTo(out);
+            }
+            try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
+            DurableFile.move(partial, folder.resolve(name.file()));
         }
-        try (FileChannel written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-        DurableFile.move(partial, folder.resolve(name.file()));
     }
 
     @Override

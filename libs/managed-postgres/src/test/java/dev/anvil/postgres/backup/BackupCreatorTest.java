@@ -1,7 +1,10 @@
 package dev.anvil.postgres.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,13 +12,41 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupCreatorTest {
-    /** The newest backup is on the left. It has objects (o), is empty (e) or incomplete (i), or has no file (m). */
+    @Test
+    void aFailedWriteLeavesNoFile(@TempDir Path folder) {
+        BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));
+
+        assertThatThrownBy(() -> new BackupFolder(folder).write(name, 0, _ -> {
+                    throw new SQLException("the session was closed");
+                }))
+                .isInstanceOf(SQLException.class);
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    /**
+     * The newest backup is on the left. It has objects (o), is empty (e), incomplete (i) or untested (u), or has no
+     * file (m).
+     */
     @ParameterizedTest
-    @CsvSource({"oo, oo", "oooo, oo--", "eeeeooo, ee--oo-", "ommoo, ommo-", "ooem, oo--", "iiimoo, ii--o-", "oioo, oi--"
+    @CsvSource({
+        "oo, oo",
+        "oooo, oo--",
+        "eeeeooo, ee--oo-",
+        "ommoo, ommo-",
+        "ooem, oo--",
+        "iiimoo, ii--o-",
+        "oioo, oi--",
+        "uuumoo, uu--o-",
+        "euuo, euuo",
+        "uouo, uo--",
+        "uuu, uu-"
     })
     void onlyBackupsThatAreAsGoodSupersedeAnother(String kinds, String expected) {
         List<BackupRows.Row> rows = new ArrayList<>();
@@ -23,7 +54,8 @@ class BackupCreatorTest {
         for (int age = 0; age < kinds.length(); age++) {
             BackupName name = BackupName.create(Instant.EPOCH.minusSeconds(age), new UUID(1, 1));
             List<BackupRows.Loss> losses = kinds.charAt(age) == 'i' ? List.of(BackupRows.Loss.PURGE) : List.of();
-            rows.add(new BackupRows.Row(name, "/backups", true, true, kinds.charAt(age) != 'e', losses, 0, 0, 0, 2));
+            rows.add(new BackupRows.Row(
+                    name, "/backups", true, kinds.charAt(age) != 'u', kinds.charAt(age) != 'e', losses, 0, 0, 0, 2));
             if (kinds.charAt(age) != 'm') {
                 files.add(name);
             }
