@@ -9,6 +9,7 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,9 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
 
     private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(2);
 
+    /** A new primary has cold caches, and gets the sessions and the waiting requests of all nodes at once. */
+    private static final Duration MAX_REFILL = Duration.ofSeconds(8);
+
     private final HikariDataSource pool;
     private final WriteGuardedDataSource connections;
     private final StandbyBarrier barrier;
@@ -37,6 +41,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private final UnpooledConnectionFactory healthCheckConnections;
     private final DatabaseWait wait;
     private final BooleanSupplier starting;
+    private final LongSupplier nanoTime;
     private final BackgroundTask healthCheck;
     /** The open connection of the health check. */
     private volatile @Nullable Connection checked;
@@ -44,6 +49,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private volatile boolean reachable = true;
     private volatile String lastFailure = "";
     private volatile int primaryNumber;
+    private volatile long primaryChangedNanos;
     private volatile boolean full;
     private volatile boolean usedSinceCheck = true;
 
@@ -65,7 +71,8 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             PrimaryWait primary,
             UnpooledConnectionFactory healthCheckConnections,
             DatabaseWait wait,
-            BooleanSupplier starting) {
+            BooleanSupplier starting,
+            LongSupplier nanoTime) {
         super(pool);
         this.pool = pool;
         this.connections = connections;
@@ -74,6 +81,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         this.healthCheckConnections = healthCheckConnections;
         this.wait = wait;
         this.starting = starting;
+        this.nanoTime = nanoTime;
         this.healthCheck = new BackgroundTask(pool.getPoolName() + "-database-check", this::check).unlisted();
         healthCheck.start();
     }
@@ -91,11 +99,12 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             if (!reachable) {
                 throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
             }
-            long began = System.nanoTime();
+            long began = nanoTime.getAsLong();
             try {
                 return borrow();
             } catch (SQLException e) {
-                if (attempt > pool.getMaximumPoolSize() || !mayBeSwitchOfPrimary(e, number, began)) {
+                boolean isSwitch = attempt <= pool.getMaximumPoolSize() && mayBeSwitchOfPrimary(e, number, began);
+                if (!isSwitch && !(e instanceof SQLTransientConnectionException && isRefilling())) {
                     throw e;
                 }
             }
@@ -108,9 +117,14 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
      */
     private boolean mayBeSwitchOfPrimary(SQLException failure, int number, long beganNanos) throws SQLException {
         boolean hasWaited =
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) >= pool.getConnectionTimeout() / 2;
+                TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - beganNanos) >= pool.getConnectionTimeout() / 2;
         return number != PrimaryWait.NOT_ELECTED
                 && ((SqlState.isLostSession(failure) && !hasWaited) || awaitPrimary() != number);
+    }
+
+    private boolean isRefilling() {
+        return primaryNumber != PrimaryWait.NOT_ELECTED
+                && nanoTime.getAsLong() - primaryChangedNanos < MAX_REFILL.toNanos();
     }
 
     int awaitPrimary() throws SQLException {
@@ -126,6 +140,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         if (number != primaryNumber) {
             pool.getHikariPoolMXBean().softEvictConnections();
             setReachable(true);
+            primaryChangedNanos = nanoTime.getAsLong();
             primaryNumber = number;
         }
     }

@@ -133,7 +133,14 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
                 primary, () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
         pool.complete(new HikariDataSource(config));
         return new FailFastDataSource(
-                pool.join(), connections, barrier, primary, healthChecks::getConnection, wait, () -> starting);
+                pool.join(),
+                connections,
+                barrier,
+                primary,
+                healthChecks::getConnection,
+                wait,
+                () -> starting,
+                System::nanoTime);
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */

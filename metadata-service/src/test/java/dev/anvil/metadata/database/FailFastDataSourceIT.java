@@ -11,10 +11,13 @@ import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.InstantSource;
 import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TransferQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +25,24 @@ import org.junit.jupiter.api.Test;
 class FailFastDataSourceIT {
     private final TransferQueue<PrimaryWait> checks = new LinkedTransferQueue<>();
     private final AtomicInteger brokenConnections = new AtomicInteger();
+    private final AtomicInteger timeouts = new AtomicInteger();
+    private final AtomicLong nanos = new AtomicLong();
     private final FailFastDataSource source = open();
 
     @AfterEach
     void close() {
         source.close();
+    }
+
+    @Test
+    void aRequestOutwaitsTheRefillOfThePoolOnlyAfterAChangeOfThePrimary() throws SQLException {
+        timeouts.set(2);
+        source.getConnection().close();
+
+        timeouts.set(100);
+        assertThatThrownBy(source::getConnection).hasMessage("timed out");
+        timeouts.set(1);
+        assertThatThrownBy(source::getConnection).hasMessage("timed out");
     }
 
     @Test
@@ -86,6 +102,10 @@ class FailFastDataSourceIT {
                 if (brokenConnections.getAndDecrement() > 0) {
                     throw new SQLException("terminated", "57P01");
                 }
+                if (timeouts.getAndDecrement() > 0) {
+                    nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+                    throw new SQLTransientConnectionException("timed out");
+                }
                 return super.getConnection();
             }
         };
@@ -98,6 +118,7 @@ class FailFastDataSourceIT {
                     throw new SQLException("refused", "08001");
                 },
                 new DatabaseWait("URL", PostgresUrl.parse("URL", database.url()), InstantSource.system()),
-                () -> false);
+                () -> false,
+                nanos::get);
     }
 }

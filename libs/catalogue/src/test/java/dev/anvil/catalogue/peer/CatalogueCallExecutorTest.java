@@ -5,12 +5,43 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Status;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class CatalogueCallExecutorTest {
     private final RetryBudget budget = new RetryBudget();
     private final AtomicInteger made = new AtomicInteger();
+
+    @Test
+    void repeatsAllCallsThatAFailoverHasInterrupted() throws InterruptedException {
+        int calls = 500;
+        Phaser newPrimary = new Phaser(calls);
+        Callable<Integer> call = () -> {
+            AtomicInteger attempts = new AtomicInteger();
+            try {
+                return budget.call(() -> {
+                    if (attempts.incrementAndGet() == 1) {
+                        throw Status.UNAVAILABLE.asRuntimeException();
+                    }
+                    return newPrimary.arriveAndAwaitAdvance();
+                });
+            } finally {
+                newPrimary.forceTermination();
+            }
+        };
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(Collections.nCopies(calls, call)))
+                    .extracting(Future::state)
+                    .containsOnly(Future.State.SUCCESS);
+        }
+    }
 
     @Test
     void repeatsAnOccasionalFailure() {
