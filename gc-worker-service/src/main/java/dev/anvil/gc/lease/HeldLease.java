@@ -1,5 +1,6 @@
 package dev.anvil.gc.lease;
 
+import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -7,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class HeldLease implements LeaseCheck {
     private final Task task;
     private final Runnable onLoss;
+    private final Runnable progress = BackgroundTask.progressCallback();
     private final AtomicBoolean lost = new AtomicBoolean();
     private volatile long heldUntilNanos;
 
@@ -23,6 +25,13 @@ final class HeldLease implements LeaseCheck {
     @Override
     public boolean isHeld() {
         return !lost.get() && heldUntilNanos - System.nanoTime() > 0;
+    }
+
+    /** Handlers call this before each of their steps, so it shows that they do not hang. */
+    @Override
+    public void requireHeld() {
+        progress.run();
+        LeaseCheck.super.requireHeld();
     }
 
     void extended(long requestedAtNanos, Duration length) {

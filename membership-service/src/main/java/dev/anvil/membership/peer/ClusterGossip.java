@@ -8,6 +8,7 @@ import dev.anvil.libp2p.gossip.GossipMetric;
 import dev.anvil.libp2p.gossip.GossipSettings;
 import dev.anvil.libp2p.gossip.Topic;
 import dev.anvil.libp2p.gossip.ValidationResult;
+import dev.anvil.libp2p.host.EventThread;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.membership.gossip.FailureDetector;
@@ -58,7 +59,7 @@ public final class ClusterGossip implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterGossip.class);
     private static final Topic TOPIC = new Topic("anvil-cluster");
     private static final Duration STEP_INTERVAL = Duration.ofMillis(100);
-    private static final Duration NO_PAUSE = Duration.ofNanos(1);
+    private static final Duration THREAD_CHECK_INTERVAL = Duration.ofSeconds(30);
 
     private static final Duration REACHABILITY_CHECK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration UNREACHABLE_CHECK_INTERVAL = Duration.ofMinutes(1);
@@ -187,6 +188,15 @@ public final class ClusterGossip implements AutoCloseable {
         return task;
     }
 
+    /** Makes the calling task hang or fail together with a thread of libp2p. Returns the pause until the next call. */
+    Duration checkThreads() throws InterruptedException {
+        for (EventThread thread :
+                Stream.concat(host.threads(), gossip.threads()).toList()) {
+            thread.check().ifPresent(BackgroundTask::noteFailure);
+        }
+        return THREAD_CHECK_INTERVAL;
+    }
+
     /** Warnings for the operator. */
     public List<String> warnings() {
         return Stream.concat(bootstrapProblem().stream(), reachability.warnings().stream())
@@ -290,7 +300,7 @@ public final class ClusterGossip implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        return NO_PAUSE;
+        return BackgroundTask.NO_PAUSE;
     }
 
     private void step() throws InterruptedException {

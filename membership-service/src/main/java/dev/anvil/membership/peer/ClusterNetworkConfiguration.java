@@ -84,6 +84,11 @@ class ClusterNetworkConfiguration {
     }
 
     @Bean
+    BackgroundTask networkThreadCheck(ClusterGossip gossip) {
+        return new BackgroundTask("network-threads", gossip::checkThreads);
+    }
+
+    @Bean
     BackgroundTask announcedAddressCheck(ClusterGossip gossip) {
         return new BackgroundTask("announced-addresses", gossip::checkAnnouncedAddresses);
     }

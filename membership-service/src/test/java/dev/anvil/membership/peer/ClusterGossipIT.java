@@ -55,6 +55,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -69,6 +70,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.DirectFieldAccessor;
 
 /** Peers over real sockets, and hosts without the cluster secret. */
 @Timeout(300)
@@ -130,6 +134,21 @@ class ClusterGossipIT {
             open.add(gossip);
         }
 
+        boolean isLinkedTo(Participant other) throws InterruptedException {
+            return ((Gossip) field(gossip, "gossip")).subscribersOf(TOPIC).contains(other.host.peerId());
+        }
+
+        void loseAdmissionOf(Participant other, boolean altogether) {
+            ((Gossip) field(gossip, "gossip")).revoke(other.host.peerId());
+            if (altogether) {
+                ((Set<?>) field(field(gossip, "authenticator"), "admitted")).remove(other.host.peerId());
+            }
+        }
+
+        private static Object field(Object owner, String name) {
+            return Objects.requireNonNull(new DirectFieldAccessor(owner).getPropertyValue(name));
+        }
+
         long upNodes() {
             return registry.view().count(NodeRole.GATEWAY, NodeState.UP);
         }
@@ -156,6 +175,45 @@ class ClusterGossipIT {
     void close() throws Exception {
         for (AutoCloseable each : open.reversed()) {
             each.close();
+        }
+    }
+
+    /** Races can leave a connected peer without its admission, either altogether or only in the gossip. */
+    @RunsIn(Level.NODES)
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+    void lostAdmissionReturnsAndOutlivesTheRelay(boolean altogether, boolean onBothSides) throws Exception {
+        Participant relay = new Participant(OURS, "");
+        Participant first = new Participant(OURS, relay.gossip.address());
+        Participant second = new Participant(OURS, relay.gossip.address());
+        Callable<Boolean> linked = () -> first.isLinkedTo(second) && second.isLinkedTo(first);
+        await().atMost(Duration.ofMinutes(1)).until(linked);
+
+        first.loseAdmissionOf(second, altogether);
+        if (onBothSides) {
+            second.loseAdmissionOf(first, altogether);
+        }
+
+        await().atMost(Duration.ofMinutes(2)).until(linked);
+        open.remove(relay.gossip);
+        relay.gossip.close();
+        first.request(NodeIntent.RequestedState.DRAIN);
+        second.request(NodeIntent.RequestedState.DRAIN);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> Stream.of(first, second)
+                        .allMatch(peer -> peer.registry.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 2));
+    }
+
+    @Test
+    void failureOnAThreadOfTheNetworkIsThatOfATask() throws InterruptedException {
+        Participant peer = new Participant(OURS, "");
+        peer.host.threads().findFirst().orElseThrow().run(() -> {
+            throw new IllegalStateException("injected");
+        });
+
+        try (BackgroundTask checks = new BackgroundTask("checks", peer.gossip::checkThreads)) {
+            checks.start();
+            await().until(() -> checks.failure().orElse("").contains("injected"));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.anvil.metadata.invalidation;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.UnpooledConnectionFactory;
+import dev.anvil.runtime.background.BackgroundTask;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,6 +27,8 @@ final class PostgresNotificationListener implements SmartLifecycle {
 
     private final UnpooledConnectionFactory connections;
     private final InvalidationHub hub;
+    private final BackgroundTask task =
+            new BackgroundTask("change-listener", this::connect).listening().unlisted();
     private volatile @Nullable Connection current;
     private volatile boolean running;
     private volatile boolean broken;
@@ -38,7 +41,7 @@ final class PostgresNotificationListener implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        Thread.ofVirtual().name("change-listener").start(this::listenLoop);
+        task.start();
     }
 
     @Override
@@ -48,6 +51,7 @@ final class PostgresNotificationListener implements SmartLifecycle {
         if (connection != null) {
             close(connection);
         }
+        task.stop();
     }
 
     @Override
@@ -55,20 +59,20 @@ final class PostgresNotificationListener implements SmartLifecycle {
         return running;
     }
 
-    private void listenLoop() {
-        while (running) {
-            try (Connection connection = connections.open()) {
-                current = connection;
-                listen(connection);
-            } catch (SQLException | RuntimeException | Error e) {
-                // This thread must not end, because gateways would keep outdated credentials in their caches.
-                if (running && !broken) {
-                    broken = true;
-                    LOG.warn("Connection for change notifications lost; reconnecting: {}", e.toString());
-                }
-                pause();
+    private Duration connect() {
+        try (Connection connection = connections.open()) {
+            current = connection;
+            connection.setNetworkTimeout(
+                    Runnable::run, (int) POLL_TIMEOUT.multipliedBy(2).toMillis());
+            listen(connection);
+        } catch (SQLException e) {
+            BackgroundTask.noteFailure(e);
+            if (running && !broken) {
+                broken = true;
+                LOG.warn("Connection for change notifications lost; reconnecting: {}", e.toString());
             }
         }
+        return RECONNECT_DELAY;
     }
 
     private void listen(Connection connection) throws SQLException {
@@ -106,14 +110,6 @@ final class PostgresNotificationListener implements SmartLifecycle {
             connection.close();
         } catch (SQLException e) {
             LOG.debug("Cannot close the connection for change notifications", e);
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(RECONNECT_DELAY);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 }

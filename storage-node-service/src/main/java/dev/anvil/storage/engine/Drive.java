@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +76,8 @@ public final class Drive implements AutoCloseable {
     private final DriveIoExecutor executor;
     private final StallDetector syncStall;
     private final StallDetector maintenanceStall;
+    private final StallDetector checkpointStall;
+    private final StallDetector preparationStall;
 
     /** Guards the files of the superblock, and changes of the two fields that follow. */
     private final ReentrantLock superblockLock = new ReentrantLock();
@@ -111,8 +114,10 @@ public final class Drive implements AutoCloseable {
         this.clock = clock;
         health = new DriveHealth(superblock.drive() + " (" + directory + ")");
         executor = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
-        syncStall = new StallDetector(clock);
-        maintenanceStall = new StallDetector(clock);
+        syncStall = new StallDetector(clock, StallDetector.LIMIT);
+        maintenanceStall = new StallDetector(clock, StallDetector.LIMIT);
+        checkpointStall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
+        preparationStall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
         spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
         ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
         List<String> names = directory.list();
@@ -488,7 +493,15 @@ public final class Drive implements AutoCloseable {
                 scrub.finished(),
                 wiper.wipedUntil(),
                 health.failure().map(StorageFailure::message).or(this::stall),
-                warnings);
+                currentWarnings());
+    }
+
+    private List<String> currentWarnings() {
+        List<String> all = new ArrayList<>(warnings);
+        checkpointStall.warning("the checkpoint of the index").ifPresent(all::add);
+        preparationStall.warning("the preparation of a file").ifPresent(all::add);
+        scrub.warning().ifPresent(all::add);
+        return all;
     }
 
     /** A stall is not a failure: nothing was lost, so the drive works again as soon as its disk answers. */
@@ -664,9 +677,7 @@ public final class Drive implements AutoCloseable {
 
     private void syncLoop() {
         while (commits.awaitWork()) {
-            syncStall.begin();
-            commits.commit();
-            syncStall.end();
+            syncStall.watch(commits::commit);
         }
     }
 
@@ -674,7 +685,7 @@ public final class Drive implements AutoCloseable {
         try {
             while (isOpen() && !health.isFailed()) {
                 if (index.awaitCheckpoint() && !health.isFailed()) {
-                    index.checkpoint();
+                    checkpointStall.watch(index::checkpoint);
                 }
             }
         } catch (InterruptedException _) {
@@ -709,7 +720,7 @@ public final class Drive implements AutoCloseable {
     private void prepareLoop() {
         try {
             while (spares.awaitRequest()) {
-                prepare();
+                preparationStall.watch(this::prepare);
             }
         } catch (InterruptedException _) {
             // An interrupt ends the thread.

@@ -44,6 +44,7 @@ final class Scrub {
     private final ScrubSettings settings;
     private final InstantSource clock;
     private final BooleanSupplier driveIsOpen;
+    private final StallDetector stall;
     private final LongAdder verifiedBytes = new LongAdder();
     private volatile ScrubProgress progress;
     private Instant saved;
@@ -75,6 +76,7 @@ final class Scrub {
         this.settings = settings;
         this.clock = clock;
         this.driveIsOpen = driveIsOpen;
+        this.stall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
         this.progress = ScrubProgress.readFrom(directory);
         this.saved = clock.instant();
     }
@@ -90,13 +92,24 @@ final class Scrub {
 
     /** Continues an interrupted scrub, until it is complete or the sleeper returns false. */
     void run(Sleeper sleeper) {
+        stall.watch(() -> verifyRemaining(sleeper));
+    }
+
+    Optional<String> warning() {
+        return stall.warning("the scrub");
+    }
+
+    private void verifyRemaining(Sleeper sleeper) {
         if (progress.after() == 0) {
             progress = new ScrubProgress(0, index.totals().lastSegment, progress.finished());
         }
         sliceBeganMillis = clock.millis();
         try {
             for (Segment segment : remainingSegments()) {
-                Optional<List<ShardRecord>> live = contents.liveRecords(segment, driveIsOpen);
+                Optional<List<ShardRecord>> live = contents.liveRecords(segment, () -> {
+                    stall.begin();
+                    return driveIsOpen.getAsBoolean();
+                });
                 if (live.isEmpty() || !verify(segment, live.get(), sleeper)) {
                     return;
                 }
@@ -123,6 +136,7 @@ final class Scrub {
             if (unit.slot() < 0 || unit.location() <= progress.after()) {
                 continue;
             }
+            stall.begin();
             verify(segment, unit);
             progress = new ScrubProgress(unit.location(), progress.lastSegment(), progress.finished());
             if (bytesSincePause > bytesPerSecond / SLICES_PER_SECOND && !endSlice(bytesPerSecond, sleeper)) {
@@ -170,8 +184,10 @@ final class Scrub {
         long spent = Math.clamp(clock.millis() - sliceBeganMillis, 0, MAX_SLICE_MILLIS);
         long planned = bytesSincePause * 1_000 / bytesPerSecond;
         bytesSincePause = 0;
+        stall.end();
         boolean continues = sleeper.sleep(Duration.ofMillis(Math.max(planned - spent, MIN_PAUSE_FACTOR * spent)));
         sliceBeganMillis = clock.millis();
+        stall.begin();
         return continues;
     }
 

@@ -34,6 +34,24 @@ class HangingDriveTest {
     }
 
     @Test
+    void scrubThatHangsAloneIsAWarning() throws InterruptedException {
+        on.sealed(100);
+        on.disk.afterWrite(this::hang);
+        Thread scrub = Thread.ofPlatform().start(on.drive::scrub);
+        hanging.join();
+        on.now = on.now.plusSeconds(600);
+        assertThat(on.drive.status().warnings()).isEmpty();
+
+        on.now = on.now.plusSeconds(1);
+        assertThat(on.drive.status().warnings()).containsExactly("the scrub has made no progress for 10 minutes");
+        assertThat(on.drive.status().failure()).isEmpty();
+
+        answer();
+        scrub.join();
+        assertThat(on.drive.status().warnings()).isEmpty();
+    }
+
+    @Test
     void driveReportsThatItHangsAndRefusesWritesUntilItsDiskAnswers() throws InterruptedException {
         Shard earlier = on.sealed(100);
         on.disk.beforeSizeQuery(this::hang);

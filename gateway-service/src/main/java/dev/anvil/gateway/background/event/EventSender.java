@@ -98,6 +98,7 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
         try {
             Optional<EventDelivery> next = Optional.of(first);
             while (next.isPresent()) {
+                BackgroundTask.noteProgress();
                 ReportDeliveryRequest report = deliver(next.get());
                 var _ = callWithRetries(() -> subscriptions.reportDelivery(report));
                 next = closed ? Optional.empty() : lease(Duration.ZERO);

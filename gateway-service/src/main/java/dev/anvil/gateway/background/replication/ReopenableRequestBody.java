@@ -1,5 +1,7 @@
 package dev.anvil.gateway.background.replication;
 
+import dev.anvil.runtime.background.BackgroundTask;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +35,13 @@ final class ReopenableRequestBody implements ContentStreamProvider, AutoCloseabl
             close();
             InputStream opened = opener.open();
             current = opened;
-            return opened;
+            return new FilterInputStream(opened) {
+                @Override
+                public int read(byte[] bytes, int offset, int count) throws IOException {
+                    BackgroundTask.noteProgress();
+                    return super.read(bytes, offset, count);
+                }
+            };
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,6 +16,7 @@ import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
 import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
@@ -109,6 +110,7 @@ final class Replicator {
     private void copyKey(UnreplicatedVersion first) {
         for (Optional<UnreplicatedVersion> next = Optional.of(first); next.isPresent(); ) {
             UnreplicatedVersion version = next.get();
+            BackgroundTask.noteProgress();
             running.add(version);
             try {
                 next = copy(version);

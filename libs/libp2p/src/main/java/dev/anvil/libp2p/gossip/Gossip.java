@@ -1,6 +1,7 @@
 package dev.anvil.libp2p.gossip;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.libp2p.host.EventThread;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.PeerListener;
 import dev.anvil.libp2p.hostkey.PeerId;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +38,7 @@ public final class Gossip implements AutoCloseable {
     private final Host host;
     private final GossipSettings settings;
     private final GossipCounts counts = new GossipCounts();
-    private final RouterThread thread = new RouterThread();
+    private final EventThread thread = new EventThread("libp2p-gossip");
     private final OutboundStreams outbound;
     private final GossipRouter router;
     private final FrameBudget budget;
@@ -232,6 +234,11 @@ public final class Gossip implements AutoCloseable {
     /** Returns the peers whose subscription has arrived, and to which a stream is open. */
     public Set<PeerId> subscribersOf(Topic topic) throws InterruptedException {
         return thread.call(() -> router.subscribersOf(topic));
+    }
+
+    /** Returns the threads of the router and of the subscribers, for monitoring. */
+    public Stream<EventThread> threads() {
+        return Stream.concat(Stream.of(thread), subscriptions.values().stream().map(SubscriberQueue::thread));
     }
 
     public GossipCounts counts() {

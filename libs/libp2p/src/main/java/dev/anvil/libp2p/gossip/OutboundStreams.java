@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.gossip;
 
+import dev.anvil.libp2p.host.EventThread;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.multistream.NoCommonProtocolException;
@@ -33,7 +34,7 @@ final class OutboundStreams implements RpcSender {
     private final List<String> protocols;
     private final GossipLimits limits;
     private final GossipCounts counts;
-    private final RouterThread thread;
+    private final EventThread thread;
     private final Map<PeerId, OutboundStream> streams = new HashMap<>();
     /**
      * The connections on which a stream is being opened. An attempt on a lost connection may never complete, so it must
@@ -51,7 +52,7 @@ final class OutboundStreams implements RpcSender {
             List<String> protocols,
             GossipLimits limits,
             GossipCounts counts,
-            RouterThread thread,
+            EventThread thread,
             Consumer<PeerId> onWritable,
             Consumer<PeerId> onUnwritable) {
         this.host = host;

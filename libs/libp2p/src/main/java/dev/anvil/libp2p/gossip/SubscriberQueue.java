@@ -1,53 +1,44 @@
 package dev.anvil.libp2p.gossip;
 
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.anvil.libp2p.host.EventThread;
+import java.util.concurrent.Semaphore;
 
 /**
- * Delivers messages to one subscriber on a virtual thread. If the subscriber is too slow, the newest messages are
+ * Delivers messages to one subscriber on its own thread. If the subscriber is too slow, the newest messages are
  * dropped.
  */
 final class SubscriberQueue implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(SubscriberQueue.class);
 
     private final Subscriber subscriber;
     private final GossipCounts counts;
-    private final BlockingQueue<GossipMessage> queue;
-    private final Thread thread;
+    private final Semaphore places;
+    private final EventThread thread;
 
     SubscriberQueue(Topic topic, Subscriber subscriber, int max, GossipCounts counts) {
         this.subscriber = subscriber;
         this.counts = counts;
-        this.queue = new ArrayBlockingQueue<>(max);
-        this.thread = Thread.ofVirtual().name("libp2p-topic " + topic).start(this::run);
+        this.places = new Semaphore(max);
+        this.thread = new EventThread("libp2p-topic " + topic);
     }
 
     void offer(GossipMessage message) {
-        counts.count(queue.offer(message) ? GossipMetric.DELIVERED : GossipMetric.DROPPED_SLOW_SUBSCRIBER);
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                deliver(queue.take());
-            }
-        } catch (InterruptedException _) {
-            log.trace("Subscription is closed");
+        if (!places.tryAcquire()) {
+            counts.count(GossipMetric.DROPPED_SLOW_SUBSCRIBER);
+            return;
         }
-    }
-
-    private void deliver(GossipMessage message) {
-        try {
+        counts.count(GossipMetric.DELIVERED);
+        thread.run(() -> {
+            places.release();
             subscriber.received(message);
-        } catch (RuntimeException | Error e) {
-            log.error("Subscriber failed for a message on {}", message, e);
-        }
+        });
+    }
+
+    EventThread thread() {
+        return thread;
     }
 
     @Override
     public void close() {
-        thread.interrupt();
+        thread.close();
     }
 }

@@ -5,10 +5,6 @@ import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.transport.ConnectionListener;
 import dev.anvil.libp2p.transport.QuicLimits;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Tracks the connections of each peer: registers new ones, closes duplicates, and reports the first and the last one to
  * listeners.
  */
-final class ConnectionTracker implements ConnectionListener, AutoCloseable {
+final class ConnectionTracker implements ConnectionListener {
     private static final Logger log = LoggerFactory.getLogger(ConnectionTracker.class);
 
     /** Gives the peer time to notice the connection that stays before the duplicate is closed. */
@@ -26,11 +22,15 @@ final class ConnectionTracker implements ConnectionListener, AutoCloseable {
     private final RefusedPeers refusals;
     private final PeerEventDispatcher events;
     private final QuicLimits limits;
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("libp2p-keeper").factory());
+    private final EventThread timers;
 
     ConnectionTracker(
-            ConnectionTable connections, RefusedPeers refusals, PeerEventDispatcher events, QuicLimits limits) {
+            ConnectionTable connections,
+            RefusedPeers refusals,
+            PeerEventDispatcher events,
+            EventThread timers,
+            QuicLimits limits) {
+        this.timers = timers;
         this.connections = connections;
         this.refusals = refusals;
         this.events = events;
@@ -68,18 +68,11 @@ final class ConnectionTracker implements ConnectionListener, AutoCloseable {
     }
 
     private void closeDuplicatesLater(Connection connection) {
-        try {
-            scheduler.schedule(
-                    new FailureLoggingRunnable(
-                            "closing duplicate connections",
-                            () -> connections
-                                    .duplicates(connection.peer())
-                                    .forEach(duplicate -> duplicate.close("duplicate connection"))),
-                    OVERLAP.toMillis(),
-                    TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException _) {
-            log.trace("Host is closing; all connections are closed");
-        }
+        timers.runAfter(
+                OVERLAP,
+                () -> connections
+                        .duplicates(connection.peer())
+                        .forEach(duplicate -> duplicate.close("duplicate connection")));
     }
 
     @Override
@@ -89,10 +82,5 @@ final class ConnectionTracker implements ConnectionListener, AutoCloseable {
             case LAST -> events.notifyListeners(listener -> listener.disconnected(connection.peer(), reason));
             case OTHERS_REMAIN, UNKNOWN -> log.trace("No listener is notified");
         }
-    }
-
-    @Override
-    public void close() {
-        scheduler.shutdownNow();
     }
 }

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,15 +41,18 @@ public final class Host implements AutoCloseable {
     /** The time to notify the peers when this host closes. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final int PINGS_PER_IDLE_TIMEOUT = 3;
+
     private final HostKey key;
     private final HostSettings settings;
     private final ProtocolRegistry protocols = new ProtocolRegistry();
-    private final PeerEventDispatcher events = new PeerEventDispatcher();
+    private final EventThread timers = new EventThread("libp2p-timers");
+    private final EventThread eventThread = new EventThread("libp2p-events");
+    private final PeerEventDispatcher events = new PeerEventDispatcher(eventThread);
     private final ConnectionTable connections;
     private final ConnectionTracker tracker;
     private final QuicTransport transport;
     private final Dialer dialer;
-    private final KeepAlive keepAlive;
     private final Set<PersistentConnection> persistentConnections = ConcurrentHashMap.newKeySet();
     private volatile List<InetSocketAddress> bound = List.of();
     private volatile boolean closed;
@@ -61,15 +65,31 @@ public final class Host implements AutoCloseable {
         this.key = key;
         this.settings = settings;
         this.connections = new ConnectionTable(new DuplicateConnectionRule(key.peerId()));
-        this.tracker = new ConnectionTracker(connections, new RefusedPeers(clock), events, settings.limits());
+        this.tracker = new ConnectionTracker(connections, new RefusedPeers(clock), events, timers, settings.limits());
         QuicTls tls = new QuicTls(key, CERTIFICATE_VALIDITY, clock);
         this.transport = new QuicTransport(tls, settings.limits(), protocols, tracker);
         this.dialer = new Dialer(key.peerId(), transport, settings.limits(), connections, resolver);
-        this.keepAlive = new KeepAlive(connections::all, settings.limits().idleTimeout());
+        timers.every(settings.limits().idleTimeout().dividedBy(PINGS_PER_IDLE_TIMEOUT), this::keepAlive);
         Ping.register(protocols);
         Identify.register(protocols, key.publicKey(), settings.agent(), this::addresses);
         // Persistent connections dial again at once when a peer is lost.
         events.add((_, _) -> persistentConnections.forEach(PersistentConnection::connectionsChanged));
+    }
+
+    /** The QUIC codec sends no keep-alives. */
+    private void keepAlive() {
+        for (Connection connection : connections.all()) {
+            Ping.send(connection, settings.limits().idleTimeout()).exceptionally(failure -> {
+                // Ignored: a peer need not support ping, and the idle timeout detects lost peers.
+                log.debug("No ping reply {}: {}", connection, failure.toString());
+                return Duration.ZERO;
+            });
+        }
+    }
+
+    /** Returns the threads of the timers and of the listeners, for monitoring. */
+    public Stream<EventThread> threads() {
+        return Stream.of(timers, eventThread);
     }
 
     /** Starts to listen on all addresses. Fails if one of them is not available. */
@@ -201,7 +221,7 @@ public final class Host implements AutoCloseable {
         }
         closed = true;
         persistentConnections.forEach(PersistentConnection::close);
-        keepAlive.close();
+        timers.close();
         CompletableFuture<?>[] closing = connections.all().stream()
                 .map(connection -> connection.close("host closed"))
                 .toArray(CompletableFuture<?>[]::new);
@@ -209,7 +229,6 @@ public final class Host implements AutoCloseable {
                 .completeOnTimeout(null, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         transport.close();
-        tracker.close();
-        events.close();
+        eventThread.close();
     }
 }

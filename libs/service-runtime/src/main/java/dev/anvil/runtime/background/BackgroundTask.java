@@ -6,8 +6,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +33,7 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundTask.class);
     private static final ScopedValue<BackgroundTask> CURRENT = ScopedValue.newInstance();
+    private static final ScopedValue<Runnable> PROGRESS = ScopedValue.newInstance();
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
@@ -38,6 +42,9 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
 
     /** A successful run of a listener does not end. One that fails does so within the deadline of a call. */
     private static final Duration LISTENER_RECOVERY = Duration.ofSeconds(30);
+
+    /** One step of an item can be the repair or the move of a large blob. */
+    private static final Duration ITEM_HANGS_AFTER = Duration.ofHours(1);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -81,6 +88,10 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     private final LongSupplier nanoTime;
     private final Work work;
     private final Semaphore wakeUps = new Semaphore(0);
+
+    /** The time of the last progress of each running item. */
+    private final Set<AtomicLong> items = ConcurrentHashMap.newKeySet();
+
     private volatile int phase;
     private volatile boolean listening;
     private volatile boolean listed = true;
@@ -122,12 +133,32 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         return new BackgroundTask(name, () -> Duration.ZERO);
     }
 
-    /** Tells the task that runs on this thread, if any, that its long run does not hang. */
+    /** Tells the task or the item that runs on this thread, if any, that its long run does not hang. */
     public static void noteProgress() {
-        if (CURRENT.isBound()) {
-            BackgroundTask task = CURRENT.get();
-            task.progressNanos = task.nanoTime.getAsLong();
+        progressCallback().run();
+    }
+
+    /** Returns {@link #noteProgress} of this thread, for other threads that do a part of its work. */
+    public static Runnable progressCallback() {
+        return PROGRESS.orElse(() -> {});
+    }
+
+    /** Lets the task of this thread, if any, watch an item of a queue that another thread will execute. */
+    static Runnable watched(Runnable item) {
+        if (!CURRENT.isBound()) {
+            return item;
         }
+        BackgroundTask task = CURRENT.get();
+        return () -> {
+            AtomicLong progress = new AtomicLong(task.nanoTime.getAsLong());
+            task.items.add(progress);
+            try {
+                ScopedValue.where(PROGRESS, () -> progress.set(task.nanoTime.getAsLong()))
+                        .run(item);
+            } finally {
+                task.items.remove(progress);
+            }
+        };
     }
 
     /** Makes the run on this thread, if any, count as failed, although the work continues at its own pace. */
@@ -204,6 +235,10 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     Optional<String> problem() {
         if (runAge().isPresent() && since(progressNanos).compareTo(hangsAfter) >= 0) {
             return Optional.of("no progress for more than " + HumanReadableText.about(hangsAfter));
+        }
+        if (items.stream().anyMatch(progress -> since(progress.get()).compareTo(ITEM_HANGS_AFTER) >= 0)) {
+            return Optional.of(
+                    "an item has made no progress for more than " + HumanReadableText.about(ITEM_HANGS_AFTER));
         }
         return failures().map(Failures::reported);
     }
@@ -330,7 +365,9 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         notedFailure = null;
         Duration next;
         try {
-            next = ScopedValue.where(CURRENT, this).call(work::run);
+            next = ScopedValue.where(CURRENT, this)
+                    .where(PROGRESS, () -> progressNanos = nanoTime.getAsLong())
+                    .call(work::run);
             usualPause = next;
             if (unhandledFailure().isPresent()) {
                 LOG.info("Background task works again: {}", name);

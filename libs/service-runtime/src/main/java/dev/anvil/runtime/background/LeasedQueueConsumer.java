@@ -88,7 +88,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         } finally {
             places.release(free - leased.size());
         }
-        leased.forEach(item -> Thread.ofVirtual().name(name).start(() -> execute(item)));
+        leased.forEach(item -> Thread.ofVirtual().name(name).start(BackgroundTask.watched(() -> execute(item))));
         return !leased.isEmpty() && leased.size() < free ? collectDelay : NO_PAUSE;
     }
 

@@ -5,9 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -224,6 +227,41 @@ final class BackgroundTaskTest {
             assertThat(runs.take()).contains("copy fails: no progress for more than 10 min");
             assertThat(runs.take()).doesNotContain("copy");
         }
+    }
+
+    @Test
+    void anItemOfAQueueHangsAfterAnHourWithoutProgress() throws InterruptedException {
+        Semaphore steps = new Semaphore(0);
+        Iterator<String> items = List.of("drain").iterator();
+        LeasedQueueConsumer<String> consumer = new LeasedQueueConsumer<>(
+                "test",
+                2,
+                (_, _) -> items.hasNext() ? List.of(items.next()) : List.of(),
+                item -> {
+                    for (int step = 0; step < 2; step++) {
+                        BackgroundTask.noteProgress();
+                        runs.add(item);
+                        steps.acquireUninterruptibly();
+                    }
+                },
+                item -> item);
+        BackgroundTask task = new BackgroundTask("poller", consumer, nanos::get);
+        task.runOnce();
+        runs.take();
+        advance(3599);
+        assertThat(task.problem()).isEmpty();
+
+        advance(1);
+        task.runOnce();
+        assertThat(task.problem()).get().asString().startsWith("an item has made no progress");
+
+        steps.release();
+        runs.take();
+        assertThat(task.problem()).isEmpty();
+
+        advance(3600);
+        steps.release();
+        await().until(() -> task.problem().isEmpty());
     }
 
     private void advance(int seconds) {
