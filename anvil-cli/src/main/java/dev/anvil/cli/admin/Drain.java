@@ -35,6 +35,7 @@ final class Drain {
     private final AdminClient server;
     private final String id;
     private final String label;
+    private boolean replaced;
 
     /** One or more calls that change nothing. */
     interface Poll<T> {
@@ -52,6 +53,7 @@ final class Drain {
     boolean approve(AdminCommandMixin admin, ConsentMixin consent, Optional<Drive> replacement) {
         var request = GetDrainPreviewRequest.newBuilder().setNodeId(id).setLossConfirmation(admin.confirmLoss(id));
         replacement.ifPresent(request::setReplacement);
+        replaced = replacement.isPresent();
         GetDrainPreviewResponse preview = server.nodes().getDrainPreview(request.build());
         DrainCosts.sentences(preview, bytes -> new HumanReadableBytes(bytes).toString())
                 .forEach(sentence -> System.err.println(HumanReadableText.escaped(sentence)));
@@ -68,7 +70,7 @@ final class Drain {
         var _ = server.nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(id)
-                        .setState(state)
+                        .setState(state).setReplaced(replaced)
                         .setLossConfirmation(admin.confirmLoss(id))
                         .build());
     }

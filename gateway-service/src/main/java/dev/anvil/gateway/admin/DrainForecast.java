@@ -36,6 +36,9 @@ final class DrainForecast {
     /** The shards on the remaining drives that rewrites replace. */
     private long replacedBytes;
 
+    /** The shards that the blobs without a rewrite have on the remaining drives. */
+    private long stayingBytes;
+
     /** One shard of each blob, which is the most that a drive can take. */
     private long maxBytesPerDrive;
 
@@ -68,6 +71,7 @@ final class DrainForecast {
         maxBytesPerDrive += shardBytes;
         if (scheme.equals(present)) {
             writtenBytes += group.getBytesOnDrives();
+            stayingBytes += scheme.shards() * shardBytes - group.getBytesOnDrives();
         } else {
             rewrittenBlobs += group.getBlobs();
             writtenBytes += scheme.shards() * shardBytes;
@@ -126,13 +130,21 @@ final class DrainForecast {
         // Drives that are away will take their shards later, and their room is unknown.
         long limit = working.size() < remaining.scheme().shards() ? Long.MAX_VALUE : maxBytesPerDrive;
         double replacedShare = Math.min(1, (double) replacedBytes / Math.max(1, liveBytes()));
-        long room = working.stream()
-                .mapToLong(drive -> Math.clamp(roomOn(drive) + Math.round(replacedShare * liveBytes(drive)), 0, limit))
-                .sum();
+        // A drive takes no second shard of a blob. It has at least the staying shards that the others cannot have.
+        long slack = Math.max(0, working.stream().mapToLong(this::maxStayingOn).sum() - stayingBytes);
+        long room = 0;
+        for (DriveView drive : working) {
+            long staying = Math.max(0, maxStayingOn(drive) - slack);
+            room += Math.clamp(roomOn(drive) + Math.round(replacedShare * liveBytes(drive)), 0, limit - staying);
+        }
         return room >= writtenBytes
                 ? ""
                 : "The objects do not fit: the remaining drives lack " + new HumanReadableBytes(writtenBytes - room)
                         + ". Add drives, or delete objects and their history.";
+    }
+
+    private long maxStayingOn(DriveView drive) {
+        return Math.min(liveBytes(drive), maxBytesPerDrive);
     }
 
     /** A mostly empty drive may be filled completely, so that it can replace a full one of the same size. */

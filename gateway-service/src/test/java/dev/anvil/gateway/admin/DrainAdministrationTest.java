@@ -72,6 +72,21 @@ class DrainAdministrationTest {
         setState(new Backends(2, false), NodeState.NODE_STATE_DRAINING, "guessed");
     }
 
+    @Test
+    void aReplacementIsNotRefusedForSpaceOnceTheNewDriveIsInService() throws IOException {
+        Backends backends = new Backends(7, false);
+        MeasureBlobsResponse.Builder blobs = MeasureBlobsResponse.newBuilder();
+        blobs.addGroupsBuilder().setData(4).setParity(2).setBytes(4L << 50).setBytesOnDrives(1L << 50);
+        backends.answer(BlobCatalogueGrpc.getMeasureBlobsMethod(), blobs.build());
+        SetNodeStateRequest.Builder drain =
+                SetNodeStateRequest.newBuilder().setNodeId(DRIVE).setState(NodeState.NODE_STATE_DRAINING);
+
+        assertThatThrownBy(() -> setState(backends, drain.build(), State.COMPLETE)).hasMessageContaining("do not fit");
+        setState(backends, drain.setReplaced(true).build(), State.COMPLETE);
+        assertThatThrownBy(() -> setState(new Backends(7, true), drain.build(), State.COMPLETE))
+                .hasMessageContaining("ANVIL_CLUSTER_SECRET");
+    }
+
     /** Each of several gateways sees seven drives, of which one is dispensable. */
     @Test
     void simultaneousDrainsCannotEvadeTheCheckForLockedData() {

@@ -50,6 +50,16 @@ class DrainForecastTest {
         assertThat(drainFirst(used, drives).getObstacle()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {500, 950})
+    void roomOnDrivesThatHaveAShardOfEveryBlobDoesNotMakeUpForASmallSuccessor(int used) {
+        List<DriveView> drives = IntStream.range(0, 7)
+                .mapToObj(i -> new DriveView(DriveId.create(), i < 6 ? 1_000 : used - 30, i < 6 ? used : 0, true, true))
+                .toList();
+
+        assertThat(drainFirst(used, drives).getObstacle()).contains("lack 30 B");
+    }
+
     @Test
     void oneLargeDriveTakesOnlyOneShardOfEachBlob() {
         assertThat(drainFirst(650, 1_000, 1_000, 1_000, 1_000, 1_000, 100_000).getObstacle())
