@@ -134,6 +134,24 @@ begin
     return released;
 end $$;
 
+-- Reclaims up to p_limit shards that were moved off drives which an operator has since removed, and returns their
+-- number. They use no space, so give_up_space must not count on them. The backups lose these drives for good.
+create or replace function release_removed_shards(p_removed uuid[], p_limit integer) returns integer
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off
+set jit = off as $$
+declare
+    blobs uuid[] := array(
+        select blob_id from kept_blob where drive_id = any (p_removed) limit p_limit for update skip locked);
+    lost uuid[] := array(select distinct drive_id from kept_blob where blob_id = any (blobs));
+begin
+    update backup set repaired_drives = array(select distinct unnest(repaired_drives || lost))
+    where number > 0 and not repaired_drives @> lost;
+    delete from kept_blob where blob_id = any (blobs);
+    insert into outbox (type, subject, due)
+    select task_type('RECLAIM_BLOB'), id::text, clock_timestamp() from unnest(blobs) as id;
+    return cardinality(blobs);
+end $$;
+
 -- A repair has replaced the shard in this slot, so it is lost, or the sweep will delete it. The backups do not know the
 -- new one. Only the first repair for a drive writes a row.
 create or replace function note_repaired_shard(p_blob uuid, p_slot bytea) returns void

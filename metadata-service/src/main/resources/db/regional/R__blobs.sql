@@ -271,6 +271,8 @@ begin
     perform reclaim_or_keep(array[p_retired], delay, p_former.blob_id);
     if p_needs_space then
         perform give_up_blobs(array[p_retired], 'SPACE');
+    elsif cardinality(drives_in(retired)) = 1 then
+        update kept_blob set drive_id = (drives_in(retired))[1] where blob_id = p_retired;
     end if;
 end $$;
 

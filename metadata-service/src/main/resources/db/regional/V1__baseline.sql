@@ -888,8 +888,11 @@ create table kept_blob (
     -- The newest of these backups.
     backup bigint not null,
     -- Identifies the bucket and the key of the last version with this content, for a purge.
-    object_hash uuid
+    object_hash uuid,
+    -- Of a single shard that was moved: the drive that it has left.
+    drive_id uuid
 );
+create index kept_blob_by_drive on kept_blob (drive_id) where drive_id is not null;
 create index kept_blob_by_backup on kept_blob (backup);
 create index kept_blob_by_object on kept_blob (object_hash) where object_hash is not null;
 

@@ -133,17 +133,18 @@ public final class HistoryEviction {
     }
 
     private long dropWithinQuotas(long bytes) {
-        long givenUp = giveUpKeptBlobs(bytes);
-        if (givenUp > 0) {
+        LoopDeadline limit = LoopDeadline.of(GIVE_UP_TIME);
+        long givenUp = giveUpKeptBlobs(bytes, limit);
+        if (givenUp >= bytes || (givenUp > 0 && limit.isReached())) {
             return givenUp;
         }
-        long dropped = drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
+        long dropped = drop(ScarceSpace.DRIVES, bytes - givenUp, Long.MAX_VALUE);
         if (dropped > 0) {
             LOG.warn("The oldest history was deleted, because writes need its space: {} bytes", dropped);
             // The backups would keep the blobs of this history.
-            long _ = giveUpKeptBlobs(dropped);
+            long _ = giveUpKeptBlobs(dropped, LoopDeadline.of(GIVE_UP_TIME));
         }
-        return dropped;
+        return givenUp + dropped;
     }
 
     private long dropExcess() {
@@ -155,8 +156,7 @@ public final class HistoryEviction {
         }
     }
 
-    private long giveUpKeptBlobs(long bytes) {
-        LoopDeadline limit = LoopDeadline.of(GIVE_UP_TIME);
+    private long giveUpKeptBlobs(long bytes, LoopDeadline limit) {
         long freed = 0;
         long step;
         do {

@@ -5,6 +5,7 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.feed.FeedUpkeep;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
+import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
@@ -76,7 +77,7 @@ public final class Upkeep {
     }
 
     /** Records which drives the backups have lost. A node that is down for a while still has its shards. */
-    void noteDrivesOfBackups(ClusterView view) {
+    public void noteDrivesOfBackups(ClusterView view) {
         List<NodeView> nodes = view.nodes(NodeRole.STORAGE);
         if (view.settling() || nodes.isEmpty()) {
             return;
@@ -88,12 +89,21 @@ public final class Upkeep {
                 .map(drive -> drive.id().value())
                 .toArray(UUID[]::new);
         database.call("select note_drives_of_backups(?)", present);
+        Object removed = view.givenUp().stream()
+                .filter(drive -> view.nodeOf(drive).stream().allMatch(node -> node.state() == NodeState.DECOMMISSIONED))
+                .map(DriveId::value)
+                .toArray(UUID[]::new);
+        repeatUntilZero("select release_removed_shards(?, ?)", removed, ROWS_PER_BATCH);
     }
 
     /** Calls a function that handles a batch of rows, until it finds none. */
     private void repeat(String function) {
+        repeatUntilZero("select " + function + "(?)", ROWS_PER_BATCH);
+    }
+
+    private void repeatUntilZero(String sql, Object... parameters) {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
-            if (database.value(Integer.class, "select " + function + "(?)", ROWS_PER_BATCH) == 0) {
+            if (database.value(Integer.class, sql, parameters) == 0) {
                 return;
             }
         }

@@ -12,15 +12,22 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -153,6 +160,50 @@ class KeptBlobsIT {
         reclaim(blob);
         assertThat(kept()).isEmpty();
         assertThat(CATALOGUE.reclaims()).contains(retired);
+    }
+
+    @Test
+    void movedShardsOnARemovedDriveAreNotKept() {
+        BlobId blob = put(bucket, "k");
+        long backup = backUp();
+        move(blob, 1, false);
+        List<BlobId> onAbsentDrive = kept();
+        move(blob, 0, false);
+        DriveId removed = RegionalCatalogue.DRIVES.getFirst();
+        NodeView node = new NodeView(
+                NodeId.create(),
+                NodeRole.STORAGE,
+                new HostPort("a", 1),
+                "",
+                NodeState.UP,
+                Instant.EPOCH,
+                List.of(),
+                false);
+
+        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ofDays(2))
+                .noteDrivesOfBackups(ClusterView.of(1, false, List.of(node), Set.of(removed), Map.of()));
+
+        assertThat(kept()).isEqualTo(onAbsentDrive);
+        assertThat(valueOf("losses", backup)).isEqualTo("{}");
+        assertThat(valueOf("repaired_drives", backup)).isEqualTo("{%s}", removed.value());
+    }
+
+    @Test
+    void aDrainThatKeepsMovingShardsDoesNotWithholdTheHistoryFromWrites() {
+        BucketId withHistory = HISTORY.bucket(Versioning.OFF);
+        BlobId inHistory = put(withHistory, "k");
+        BlobId moved = put(bucket, "k");
+        long _ = backUp();
+        CATALOGUE.delete(withHistory, "k");
+        HistoryEviction eviction =
+                new HistoryEviction(CATALOGUE.database, CATALOGUE.expiry, Optional.empty(), Optional.empty());
+
+        for (int slot = 0; slot < 3; slot++) {
+            move(moved, slot, false);
+            long _ = eviction.dropOldest(60);
+        }
+
+        assertThat(CATALOGUE.reclaims()).contains(inHistory);
     }
 
     @Test

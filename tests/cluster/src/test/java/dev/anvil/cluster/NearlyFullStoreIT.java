@@ -91,12 +91,16 @@ class NearlyFullStoreIT {
     @Test
     void undoAndBackupsLastUntilAWriteNeedsTheirSpace() throws IOException {
         startNearlyFull();
-        up.anvil(
-                        "backup",
-                        "create",
-                        "--to",
-                        Files.createDirectory(folder.resolve("backups")).toString())
-                .succeeded();
+        Path backups = Files.createDirectory(folder.resolve("backups"));
+        up.anvil("backup", "create", "--to", backups.toString()).succeeded();
+        assertThat(up.anvil("admin", "drives", "replace", path(0), mount(6, DISK_MIB - 4))
+                        .output())
+                .contains("do not fit");
+        assertThat(Path.of(path(6))).isEmptyDirectory();
+        up.anvil("admin", "drives", "replace", path(0), mount(7, DISK_MIB)).succeeded();
+        await("the old disk no longer counts as kept for the backup")
+                .atMost(LIMIT)
+                .until(() -> space().getDeletedBytes() == 0);
         fillAsPromised(LARGE);
 
         objects.keys().stream().limit(100).forEach(key -> objects.delete(s3, key));
@@ -108,12 +112,14 @@ class NearlyFullStoreIT {
         assertThat(up.anvil("status").output()).contains("Undo reaches", "No backup is complete");
     }
 
-    @Test
-    void oneMoreDisk() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {DISK_MIB, 3 * DISK_MIB})
+    void oneMoreDisk(int mebibytes) throws Exception {
         startNearlyFull();
 
         growUnderLoad(
-                15, () -> up.anvil("admin", "drives", "add", mount(6, DISK_MIB)).succeeded());
+                15,
+                () -> up.anvil("admin", "drives", "add", mount(6, mebibytes)).succeeded());
     }
 
     @Test

@@ -43,10 +43,7 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
         ClusterView view = views.get();
         long used = sum(view, DriveView::usedBytes);
         long shards = used - sum(view, drive -> drive.space().deadBytes());
-        // The catalogue also counts shards that are missing, or that the drives have not reported yet.
-        double scale = counted.getEstimated() || shardBytes(counted) > shards
-                ? (double) shards / Math.max(1, shardBytes(counted))
-                : 1;
+        double scale = counted.getEstimated() ? (double) shards / Math.max(1, shardBytes(counted)) : 1;
         SpaceDescription.Builder space = counted.toBuilder()
                 .setObjectBytes((long) (scale * counted.getObjectBytes()))
                 .setHistoryBytes((long) (scale * counted.getHistoryBytes()))
