@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** Six drives in memory. */
 public final class MemoryDrives implements DrivesClient {
-    private final List<DriveId> ids = Stream.generate(DriveId::create).limit(6).toList();
+    public final List<DriveId> ids = Stream.generate(DriveId::create).limit(6).toList();
     private final Map<ShardId, List<byte[]>> sealed = new ConcurrentHashMap<>();
     private final Set<DriveId> dead = ConcurrentHashMap.newKeySet();
 

@@ -121,6 +121,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final DataKeyFactory keys = DataKeyFactory.of(new byte[32]);
     public final ContentReader reader;
     public volatile boolean catalogueFull;
+    public volatile ClusterView cluster = ClusterView.EMPTY;
 
     /** Found once, because a scan takes longer than most tests. */
     private static final Class<?>[] COMPONENTS = Stream.of(
@@ -181,7 +182,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(AnyRegionSetting.class, () -> () -> region.equals(RegionName.DEFAULT));
         context.registerBean(
                 HistorySpaceGuard.class,
-                () -> new HistorySpaceGuard(() -> ClusterView.EMPTY, drives::view, metadata.channel, clock));
+                () -> new HistorySpaceGuard(() -> cluster, drives::view, metadata.channel, clock));
         context.registerBean(QuotaGuard.class, () -> quotas);
         context.registerBean(DataKeyFactory.class, () -> keys);
         context.registerBean(BodyBufferPool.class, () -> blocks);

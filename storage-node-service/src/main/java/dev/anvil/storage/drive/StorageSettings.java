@@ -55,6 +55,14 @@ public record StorageSettings(
         @DefaultValue("") String driveList) {
     private static final long SEGMENTS_PER_DRIVE = 1 << 15;
     private static final long MAX_SEGMENT_BYTES = 256 << 20;
+
+    /**
+     * Deletions on a full drive still make its copy of the catalogue grow, by up to 1 GiB of write-ahead log, and its
+     * index too. Without room for that, they would stop the compaction and the catalogue.
+     */
+    private static final long LARGE_RESERVE_BYTES = 2L << 30;
+
+    private static final int SMALL_DRIVE_DIVISOR = 500;
     private static final int MAX_DRIVES = DriveList.MAX_DRIVES;
 
     public StorageSettings {
@@ -146,7 +154,7 @@ public record StorageSettings(
                     segmentBytes,
                     defaults.zeroAheadBytes(),
                     defaults.syncEveryBytes(),
-                    reserveBytes,
+                    Math.max(reserveBytes, Math.min(LARGE_RESERVE_BYTES, driveBytes / SMALL_DRIVE_DIVISOR)),
                     defaults.maxOpenShards(),
                     openShardLimit,
                     defaults.compactAtDeadRatio(),

@@ -21,13 +21,13 @@ final class CompactionThreshold {
     private static final int MIN_GAIN_DIVISOR = 64;
 
     private final DriveDirectory directory;
-    private final long minGainBytes;
+    private final long segmentBytes;
     private final long reserveBytes;
     private final double maxDeadRatio;
 
     CompactionThreshold(DriveDirectory directory, DriveSettings settings) {
         this.directory = directory;
-        this.minGainBytes = settings.segmentBytes() / MIN_GAIN_DIVISOR;
+        this.segmentBytes = settings.segmentBytes();
         this.reserveBytes = settings.reserveBytes();
         this.maxDeadRatio = settings.compactAtDeadRatio();
     }
@@ -51,10 +51,11 @@ final class CompactionThreshold {
     ToleratedDeadSpace tolerance() throws IOException {
         long freeBytes = Math.max(0, directory.usableBytes() - reserveBytes) / directory.driveCount();
         double free = (double) freeBytes / Math.max(1, directory.totalBytes());
-        double min = Math.min(MIN_DEAD_RATIO, maxDeadRatio);
+        // Slow writes are better than none, and history may already have been deleted for this space.
+        double min = Math.min(freeBytes < segmentBytes ? 1.0 / MIN_GAIN_DIVISOR : MIN_DEAD_RATIO, maxDeadRatio);
         return new ToleratedDeadSpace(
                 min + (maxDeadRatio - min) * Math.min(1, free / AMPLE_FREE_SHARE),
                 SharedFileSystemSpace.availableForCompaction(directory, reserveBytes),
-                Math.max(minGainBytes, freeBytes));
+                Math.max(segmentBytes / MIN_GAIN_DIVISOR, freeBytes));
     }
 }

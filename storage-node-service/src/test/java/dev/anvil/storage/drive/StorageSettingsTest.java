@@ -10,14 +10,14 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 
 class StorageSettingsTest {
     @Test
-    void largerSegmentsFitIntoThePartOfTheReserveThatCompactionUses() {
+    void aSegmentAndTheLogOfAStandbyFitIntoThePartOfTheReserveThatCompactionUses() {
         StorageSettings settings = new Binder(
                         new MapConfigurationPropertySource(Map.of("storage.drives-root", "drives")))
                 .bindOrCreate("storage", StorageSettings.class);
 
         for (long terabytes = 1; terabytes <= 32; terabytes *= 2) {
             DriveSettings engine = settings.engine(terabytes << 40);
-            assertThat(engine.segmentBytes()).isLessThan(engine.reserveBytes() * 3 / 4);
+            assertThat(engine.segmentBytes() + (1L << 30)).isLessThan(engine.reserveBytes() * 3 / 4);
         }
     }
 }

@@ -109,6 +109,23 @@ class FullDriveTest {
     }
 
     @Test
+    void fewDeletionsInEachSegmentLetAFullDriveWriteAgain() {
+        List<Shard> gone = new ArrayList<>();
+        for (int i = 0; fixture.disk.segmentBytes() < CAPACITY - RESERVE - SEGMENT; i++) {
+            (i % 40 == 0 ? gone : kept).add(fixture.sealed(2_000));
+        }
+        fill();
+        // The footers have taken some of this small reserve.
+        fixture.disk.capacity(fixture.disk.segmentBytes() + RESERVE);
+        fixture.delete(gone);
+
+        compact();
+
+        assertThat(fill()).isGreaterThan(SEGMENT / 4);
+        fixture.assertReadable(kept);
+    }
+
+    @Test
     void fullDriveLimitsCompaction() throws IOException {
         fill();
         long deleted = 0;

@@ -71,13 +71,22 @@ public final class HistorySpaceGuard {
 
     /** Restores the headroom that a write uses. If the write does not fit, it waits for space that is being freed. */
     public void makeRoom(long bytes) throws InterruptedIOException {
-        Forecast room = forecast();
         if (bytes == 0 || bytes > MAX_BYTES) {
             return;
         }
-        if (bytes > room.now()) {
+        if (bytes > forecast().now()) {
             awaitRoom(bytes);
-        } else if (bytes + room.headroom() > room.soon() && !room.view().settling()) {
+        } else {
+            restoreHeadroom(bytes);
+        }
+    }
+
+    /** Does not wait for the space. */
+    public void restoreHeadroom(long bytes) {
+        Forecast room = forecast();
+        if (room.headroom() > 0
+                && bytes + room.headroom() > room.soon()
+                && !room.view().settling()) {
             long second = clock.instant().getEpochSecond();
             if (lastEarlyDrop.getAndSet(second) != second) {
                 // A small history would not keep later writes from waiting, so it stays until one does not fit.

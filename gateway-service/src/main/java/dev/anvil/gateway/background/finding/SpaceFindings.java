@@ -105,7 +105,10 @@ final class SpaceFindings {
                     Kind.CATALOGUE_SPACE_LOW,
                     Severity.BAD,
                     "The disk of the catalogue is full, so uploads fail",
-                    advice));
+                    isOnlyACopyFull(server)
+                            ? "Its own disk has room, but the drives with its copies do not. Add drives, or delete"
+                                    + " objects or other files from these drives."
+                            : advice));
         }
         // It grows in proportion to the drives. Looking further than to twice its size would alarm every new store.
         double growth = Math.min(1, (double) drives.freeBytes() / Math.max(1, drives.usedBytes()));
@@ -118,5 +121,10 @@ final class SpaceFindings {
                         "It has " + bytes(server.sizeBytes())
                                 + ", and grows with the number of objects. Uploads fail when its disk is full. "
                                 + advice));
+    }
+
+    private static boolean isOnlyACopyFull(CatalogueServer server) {
+        Long free = server.freeBytes();
+        return !server.hasFailover() && server.quorum() > 0 && free != null && free > MIN_CATALOGUE_SPACE;
     }
 }

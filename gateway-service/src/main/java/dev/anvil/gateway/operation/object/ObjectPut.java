@@ -149,6 +149,8 @@ public final class ObjectPut {
     void requireSpace(Bucket bucket, int newObjects, OptionalLong length) {
         quotas.admit(bucket, newObjects, length.orElse(1));
         if (catalogue.isFull()) {
+            // Its copies may be on full drives, which no write could otherwise free.
+            space.restoreHeadroom(1);
             throw RefusalReason.STORAGE_FULL.failure("the file system of the databases is nearly full");
         }
     }

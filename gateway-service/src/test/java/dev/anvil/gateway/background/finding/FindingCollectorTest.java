@@ -259,6 +259,18 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void theDiskOfTheCatalogueIsNotBlamedForTheDrivesOfItsCopies() {
+        CatalogueServer server =
+                new CatalogueServer(List.of("regional"), "nas", "/data", 1L << 30, 40L << 30, 2, 3, List.of());
+
+        assertThat(SpaceFindings.ofCatalogue(server, true, new DriveSpace(100, 0, 100))
+                        .orElseThrow()
+                        .text())
+                .contains("Add drives")
+                .doesNotContain("Enlarge");
+    }
+
+    @Test
     void aTargetThatIsFarBehindIsAFinding() {
         targets.add(EventTargetStatus.newBuilder()
                 .setTarget("kafka/busy")

@@ -19,12 +19,21 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
+import dev.anvil.metadata.v1.DropOldestHistoryResponse;
+import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.Quota;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.s3.error.S3ErrorCode;
 import io.grpc.Metadata;
 import io.grpc.StatusException;
@@ -33,8 +42,10 @@ import io.grpc.stub.MetadataUtils;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -127,10 +138,22 @@ final class SameRulesTest {
 
     @ParameterizedTest
     @EnumSource
-    void fullCatalogueRefusesAWrite(Write way) throws Exception {
+    void fullCatalogueRefusesAWriteButFreesTheDrivesOfItsCopies(Write way) throws Exception {
         gateway.catalogueFull = true;
+        List<DriveView> full = gateway.drives.ids.stream()
+                .map(id -> new DriveView(id, 1_000, 1_000, false, true))
+                .toList();
+        NodeView node = new NodeView(
+                NodeId.create(), NodeRole.STORAGE, new HostPort("a", 1), "", NodeState.UP, Instant.EPOCH, full, false);
+        gateway.cluster = ClusterView.of(1, false, List.of(node));
+        AtomicBoolean freed = new AtomicBoolean();
+        gateway.metadata.channel.on(HistoryCatalogueGrpc.getDropOldestHistoryMethod(), _ -> {
+            freed.set(true);
+            return DropOldestHistoryResponse.getDefaultInstance();
+        });
 
         assertRefused(way, S3ErrorCode.INSUFFICIENT_STORAGE.code());
+        assertThat(freed).isTrue();
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ public record DriveView(
         Details details) {
     public static final long UNKNOWN_DISK = 0;
 
-    /** Even a full drive does not copy a segment to gain less than this part of it. */
+    /** A drive copies a segment to gain less than this part of it only until it has room for one segment. */
     private static final int LASTING_GARBAGE_DIVISOR = 20;
 
     /**

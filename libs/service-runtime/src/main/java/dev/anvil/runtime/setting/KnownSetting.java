@@ -354,7 +354,8 @@ public enum KnownSetting {
     ANVIL_STORAGE_RESERVE(DRIVES, "S U", LOCAL, "`256MB`", """
             Free space that writes leave on each file system. Drives on one file system share it. Compaction
             uses it for one drive at a time, and leaves a quarter to other processes, such as PostgreSQL. With
-            segments of more than `64MB` it is at least two segments"""),
+            segments of more than `64MB` it is at least two segments. It is also at least 0.2 % of a drive, up to
+            `2GB`"""),
     ANVIL_STORAGE_SEGMENT_SIZE(DRIVES, "S U", LOCAL, "`64MB`; `128MB` for drives from 4 TiB, `256MB` from 8 TiB", """
             The size of a segment file"""),
     ANVIL_STORAGE_DIRECT_WRITES(DRIVES, "S U", LOCAL, "`true`", """
