@@ -94,7 +94,7 @@ final class SpareSegments {
 
     /** Returns whether there is a use for another spare file, and enough free space. */
     boolean canKeepMore() throws IOException {
-        return count() < MAX_SPARES && !isSpaceLow();
+        return isShort() && !isSpaceLow();
     }
 
     /** Keeps a file that has no readers any more. When this method returns, the removal of its old name is durable. */
@@ -121,7 +121,7 @@ final class SpareSegments {
 
     /** Requests the preparation of another file. */
     synchronized void request() {
-        if (!requested && ready.size() < MAX_SPARES) {
+        if (!requested && isShort()) {
             requested = true;
             notifyAll();
         }
@@ -191,6 +191,11 @@ final class SpareSegments {
             return;
         }
         add(spare);
+    }
+
+    /** Drives that share a disk also share its speed, so their next file is ready long before they need it. */
+    private boolean isShort() {
+        return count() < (directory.driveCount() == 1 ? MAX_SPARES : 1);
     }
 
     private boolean isSpaceLow() throws IOException {

@@ -281,6 +281,17 @@ class DriveTest {
         assertThat(spares()).isEmpty();
     }
 
+    @Test
+    void drivesThatShareADiskKeepOneSpareFileEach() throws IOException {
+        disk.driveCount(6);
+        drive.delete(fill(4).stream().map(Shard::id).toList());
+
+        drive.maintain();
+        drive.prepare();
+
+        assertThat(spares()).hasSize(1);
+    }
+
     /** Writes shards that fill this number of segments. */
     private List<Shard> fill(int segments) {
         List<Shard> shards = new ArrayList<>();

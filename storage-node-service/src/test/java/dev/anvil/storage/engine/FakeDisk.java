@@ -42,6 +42,7 @@ final class FakeDisk implements DriveDirectory {
     private final Map<String, FakeFile> visible = new TreeMap<>();
     private final Map<String, FakeFile> durable = new TreeMap<>();
     private long capacity = Long.MAX_VALUE / 2;
+    private volatile int driveCount = 1;
     private final SharedFileSystemSpace space = new SharedFileSystemSpace();
     private final FakeIndex index = new FakeIndex();
     private double failureRate;
@@ -346,7 +347,11 @@ final class FakeDisk implements DriveDirectory {
 
     @Override
     public int driveCount() {
-        return 1;
+        return driveCount;
+    }
+
+    void driveCount(int count) {
+        driveCount = count;
     }
 
     @Override
