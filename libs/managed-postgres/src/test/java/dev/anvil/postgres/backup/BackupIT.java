@@ -133,10 +133,28 @@ class BackupIT {
             execute(target.regional(), "update catalogue set halted_at = null; update census_range set repairs = 1");
             assertThat(rows.needsRetake()).as("during a repair").isFalse();
             execute(target.regional(), "update census_range set repairs = 0");
-            assertThat(rows.needsRetake()).isTrue();
-            rows.noteRetake();
-            assertThat(rows.needsRetake()).as("twice in an interval").isFalse();
         }
+        scheduleReplacesIncompleteBackupsOnceInAnInterval(target, backups);
+    }
+
+    private static void scheduleReplacesIncompleteBackupsOnceInAnInterval(DatabaseUrls databases, Path backups)
+            throws Exception {
+        Backups schedule = new Backups(environment(Map.of(
+                BackupEncryption.KEY,
+                KEY,
+                "GLOBAL_DATABASE_URL",
+                databases.global(),
+                "REGIONAL_DATABASE_URL",
+                databases.regional())));
+        String incomplete = "select are_all_backups_incomplete()";
+        assertThat(text(databases.regional(), incomplete)).isEqualTo("t");
+
+        var _ = schedule.createIfDue(backups.toString(), Duration.ofDays(1), 7);
+        assertThat(text(databases.regional(), incomplete)).isEqualTo("f");
+
+        execute(databases.regional(), "update backup set losses = '{SPACE}'");
+        var _ = schedule.createIfDue(backups.toString(), Duration.ofDays(1), 7);
+        assertThat(text(databases.regional(), incomplete)).isEqualTo("t");
     }
 
     @Test
