@@ -202,7 +202,7 @@ tests:
   - name: AnvilDriveAlmostFull
     interval: 1m
     input_series:
-      - { series: "anvil_storage_drive_usable_bytes{drive=\"d1\",instance=\"s1\"}", values: "5x30" }
+      - { series: "anvil_storage_drive_usable_bytes{drive=\"d1\",instance=\"s1\"}", values: "3x30" }
       - { series: "anvil_storage_drive_used_bytes{drive=\"d1\",instance=\"s1\"}", values: "95x30" }
     promql_expr_test:
       - expr: ALERTS{alertname="AnvilDriveAlmostFull",alertstate="firing"}

@@ -148,7 +148,7 @@ groups:
           description: "Checksums did not match. Clients got the correct data from other shards. The drive may be failing."
           runbook: docs/operations/monitoring.md#anvildrivecorruption
       - alert: AnvilDriveAlmostFull
-        expr: anvil_storage_drive_usable_bytes / (anvil_storage_drive_usable_bytes + anvil_storage_drive_used_bytes) < 0.1
+        expr: anvil_storage_drive_usable_bytes / (anvil_storage_drive_usable_bytes + anvil_storage_drive_used_bytes) < 0.04
         for: 15m
         labels: { severity: warning }
         annotations:

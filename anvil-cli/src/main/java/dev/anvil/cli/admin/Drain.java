@@ -70,7 +70,8 @@ final class Drain {
         var _ = server.nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(id)
-                        .setState(state).setReplaced(replaced)
+                        .setState(state)
+                        .setReplaced(replaced)
                         .setLossConfirmation(admin.confirmLoss(id))
                         .build());
     }

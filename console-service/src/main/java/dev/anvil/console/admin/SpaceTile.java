@@ -6,13 +6,14 @@ import dev.anvil.status.DriveSpace;
 import dev.anvil.status.SpaceFormatter;
 
 /** The texts of the tile about the space. They are empty while the store does not answer. */
-public record SpaceTile(boolean almostFull, String room, String use) {
+public record SpaceTile(boolean almostFull, String room, String limits, String use) {
     static SpaceTile of(DriveSpace space, AdminClient server) {
         return StoreHealth.space(server)
                 .map(use -> new SpaceTile(
                         space.isAlmostFull(use.getUnusableBytes()),
-                        "Room for " + SpaceFormatter.room(use) + ". " + SpaceFormatter.limits(use),
+                        "Room for " + SpaceFormatter.room(use),
+                        SpaceFormatter.limits(use),
                         SpaceFormatter.use(use)))
-                .orElseGet(() -> new SpaceTile(space.isAlmostFull(0), "", ""));
+                .orElseGet(() -> new SpaceTile(space.isAlmostFull(0), "", "", ""));
     }
 }

@@ -130,7 +130,8 @@ final class DrainAdministration {
         });
     }
 
-    private GetDrainPreviewResponse forecast(DrainSubject subject, ClusterView view, boolean hasFailover, boolean checksRoom) {
+    private GetDrainPreviewResponse forecast(
+            DrainSubject subject, ClusterView view, boolean hasFailover, boolean checksRoom) {
         if (subject.isDrive() && subject.owner(view).isEmpty()) {
             return GetDrainPreviewResponse.newBuilder()
                     .setObstacle("No node has this drive. If it is gone for good, run `" + subject.removalCommand(true)
@@ -141,7 +142,11 @@ final class DrainAdministration {
             return GetDrainPreviewResponse.newBuilder().setObstacle(LAST_DRIVE).build();
         }
         Set<DriveId> drives = CensusProtoConverter.drives(subject.drives());
-        return new DrainForecast(MembershipProtoConverter.view(view), drives, checksRoom ? this::measure : _ -> MeasureBlobsResponse.getDefaultInstance()).response(hasFailover);
+        return new DrainForecast(
+                        MembershipProtoConverter.view(view),
+                        drives,
+                        checksRoom ? this::measure : _ -> MeasureBlobsResponse.getDefaultInstance())
+                .response(hasFailover);
     }
 
     private MeasureBlobsResponse measure(Set<DriveId> drives) {
@@ -177,7 +182,8 @@ final class DrainAdministration {
         if (request.getState() == NodeState.NODE_STATE_DRAINING) {
             String obstacle = obstacleOfLocks(
                             subject, request.getLossConfirmation(), request.getNodeId(), subject.drainCommand())
-                    .orElseGet(() -> forecast(subject, view, false, !(request.getReplaced() && subject.isDrive())).getObstacle());
+                    .orElseGet(() -> forecast(subject, view, false, !(request.getReplaced() && subject.isDrive()))
+                            .getObstacle());
             if (!obstacle.isEmpty()) {
                 throw new ServiceFailure(
                         Kind.PRECONDITION, "CANNOT_DRAIN", request.getNodeId() + " cannot be drained. " + obstacle);

@@ -81,7 +81,8 @@ class DrainAdministrationTest {
         SetNodeStateRequest.Builder drain =
                 SetNodeStateRequest.newBuilder().setNodeId(DRIVE).setState(NodeState.NODE_STATE_DRAINING);
 
-        assertThatThrownBy(() -> setState(backends, drain.build(), State.COMPLETE)).hasMessageContaining("do not fit");
+        assertThatThrownBy(() -> setState(backends, drain.build(), State.COMPLETE))
+                .hasMessageContaining("do not fit");
         setState(backends, drain.setReplaced(true).build(), State.COMPLETE);
         assertThatThrownBy(() -> setState(new Backends(7, true), drain.build(), State.COMPLETE))
                 .hasMessageContaining("ANVIL_CLUSTER_SECRET");

@@ -164,7 +164,8 @@ final class NodeFindings {
                     count(full.size(), "drive", "drives") + " of " + node.label()
                             + (full.size() == 1 ? " is full" : " are full"),
                     problemOf(full.getFirst())
-                            + " Objects can still be read and deleted. Free some space, or add drives."));
+                            + " New objects go to other drives while enough of them have room."
+                            + " Free some space, or add drives."));
         }
     }
 

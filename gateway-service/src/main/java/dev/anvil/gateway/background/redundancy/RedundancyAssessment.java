@@ -319,8 +319,8 @@ final class RedundancyAssessment {
                     Severity.WARN,
                     "No backup is complete",
                     "A restore could lose objects: `anvil backup list` says why. A schedule creates one extra backup in"
-                            + " each interval, when restores are confirmed and repairs have ended. Otherwise run"
-                            + " `anvil backup create`."));
+                            + " each interval, when restores are confirmed, repairs have ended and all objects are"
+                            + " readable. Otherwise run `anvil backup create`."));
         }
         if (!backup.failure().isEmpty()) {
             findings.add(new Finding(
@@ -365,7 +365,12 @@ final class RedundancyAssessment {
                             Kind.OBJECTS_DEGRADED,
                             severity,
                             count(number, "object") + " cannot be repaired",
-                            "No drive can take the missing shards. Replace the failed drive, or add one."));
+                            "No drive can take the missing shards. Replace the failed drive, or add one."
+                                    + (drives.nearlyFull() == 0
+                                            ? ""
+                                            : " If only room is lacking, you can also delete objects and shorten their"
+                                                    + " history with `anvil history BUCKET --retention`: a repair never"
+                                                    + " takes space from the history or from backups.")));
             };
             finding.filter(_ -> number > 0).ifPresent(findings::add);
         }

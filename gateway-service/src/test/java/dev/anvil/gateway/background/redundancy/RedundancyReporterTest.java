@@ -153,6 +153,16 @@ class RedundancyReporterTest {
     }
 
     @Test
+    void aRepairWithoutRoomSaysHowToMakeSome() {
+        nearlyFull = 6;
+        view = view(1, 7, false, 1);
+        blobs = counted(1, group(1, 1, 0, Condition.NO_TARGET));
+
+        assertThat(reporter.report().warnings())
+                .anyMatch(finding -> finding.text().contains("--retention"));
+    }
+
+    @Test
     void objectsAreCalledUnreadableOnlyAfterTheCount() {
         CensusGroup unreadable = group(7, -1, -1, Condition.UNREADABLE);
         blobs = counted(0.5, unreadable);
