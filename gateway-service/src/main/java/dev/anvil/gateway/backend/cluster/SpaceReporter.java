@@ -49,10 +49,10 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
                 .setHistoryBytes((long) (scale * counted.getHistoryBytes()))
                 .setParityBytes((long) (scale * counted.getParityBytes()))
                 .setDeletedBytes((long) (scale * counted.getDeletedBytes()));
-        Rooms rooms = rooms(placement.current(), Room.freeBytes(view, NodeState::mayAnswer, DriveView::freeBytes));
+        Rooms rooms = rooms(placement.current(), Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull));
         Room room = rooms.large();
         // Garbage adds to the room, but is not shown as free.
-        long garbage = sum(view, drive -> drive.freeBytes() - drive.space().usableBytes());
+        long garbage = sum(view, drive -> drive.bytesUntilFull() - drive.space().usableBytes());
         return space.setGarbageBytes(Math.max(0, used - shardBytes(space)))
                 .setIndexBytes(sum(view, drive -> drive.space().indexBytes()))
                 .setRoomBytes(room.objectBytes())

@@ -22,6 +22,9 @@ public record DriveView(
     /** A drive copies a segment to gain less than this part of it only until it has room for one segment. */
     private static final int LASTING_GARBAGE_DIVISOR = 20;
 
+    /** Even a full drive does not copy a segment to gain less than this part of it. */
+    private static final int PERMANENT_GARBAGE_DIVISOR = 64;
+
     /**
      * The space that new shards can use.
      *
@@ -85,6 +88,11 @@ public record DriveView(
     /** Returns the usable bytes, with those that compaction is certain to free before the drive is full. */
     public long freeBytes() {
         return space.usableBytes() + Math.max(0, space.deadBytes() - usedBytes / LASTING_GARBAGE_DIVISOR);
+    }
+
+    /** Includes the garbage that only a full drive frees, which is too slow for a write to wait for it. */
+    public long bytesUntilFull() {
+        return space.usableBytes() + Math.max(0, space.deadBytes() - usedBytes / PERMANENT_GARBAGE_DIVISOR);
     }
 
     /** Is negative if the drive is nearly full. */
