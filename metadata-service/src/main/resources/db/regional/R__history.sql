@@ -204,6 +204,9 @@ begin
         perform update_holds(p_bucket, page);
     end if;
     -- The rows that were updated have another ctid.
+    if p_cause in ('SPACE', 'QUOTA') and newest > now() - interval '1 hour' then
+        perform count_evicted_losses(p_bucket, page);
+    end if;
     freed_bytes := delete_history(p_bucket, page, false, p_reclaim_delay);
     update bucket set history_from = newest,
         shortened_for_space = case p_cause when 'SPACE' then newest else shortened_for_space end,

@@ -116,12 +116,16 @@ begin
         and lost_objects(b, b.mass_deletion, b.mass_deletion_until) <= least(99, b.mass_deletion_objects / 10);
 end $$;
 
-create or replace function clear_mass_deletion(p_bucket uuid) returns void language plpgsql as $$
+-- Ends the report of the present mass deletion. An earlier one takes its place, and only a dismissal ends that.
+create or replace function clear_mass_deletion(p_bucket uuid, p_dismissed boolean default false) returns void
+language plpgsql as $$
 begin
-    update bucket set
-        mass_deletion = null, mass_deletion_until = null, mass_deletion_objects = 0, mass_deletion_checked = null,
-        mass_deletion_cleared = least(mass_deletion_until, clock_timestamp())
-    where bucket_id = p_bucket and mass_deletion is not null;
+    update bucket b set
+        mass_deletion = earlier_mass_deletion, mass_deletion_until = earlier_mass_deletion,
+        mass_deletion_objects = earlier_mass_deletion_objects, mass_deletion_checked = null,
+        mass_deletion_cleared = greatest(mass_deletion_cleared, least(mass_deletion_until, clock_timestamp())),
+        earlier_mass_deletion = null, earlier_mass_deletion_objects = 0
+    where bucket_id = p_bucket and mass_deletion is not null and (p_dismissed or can_undo_mass_deletion(b));
 end $$;
 
 -- Fewer removals in a minute are never unusual.
@@ -140,6 +144,28 @@ language sql stable as $$
             or r.old_objects >= greatest(least_unusual_rate(), 5 * usual.old_objects))
 $$;
 
+-- Counts the losses among rows that are about to leave the history early, because lost_objects will not find them.
+-- Otherwise a writer could hide a mass deletion by filling a quota.
+create or replace function count_evicted_losses(p_bucket uuid, p_rows tid[]) returns void language plpgsql as $$
+declare
+    present layer[] := layers_of(p_bucket, 'infinity');
+    began timestamptz := (select min(until) from object_history where ctid = any (p_rows));
+    first_minute timestamptz := least(
+        date_trunc('minute', began), (select min(minute) from unusual_minutes(p_bucket, now() - interval '1 hour')));
+begin
+    select least(began, min(first_change)) into began from removal_count
+    where bucket_id = p_bucket and minute >= first_minute - interval '1 minute';
+    began := greatest(began, (select mass_deletion_cleared from bucket where bucket_id = p_bucket));
+    with removed as materialized (
+        select until, version as before, version_in(present, key) as after from object_history
+        where ctid = any (p_rows) and since < began and until >= began and (version).latest
+            and (version).removed_by is distinct from ':lifecycle:')
+    insert into removal_count as r (bucket_id, minute, first_change, objects, evicted_objects)
+    select p_bucket, date_trunc('minute', until), min(until), 0, count(*) from removed
+    where loses_content(before, after) and not is_cleanup(before, after, began) group by 2 order by 2
+    on conflict (bucket_id, minute) do update set evicted_objects = r.evicted_objects + excluded.evicted_objects;
+end $$;
+
 -- Marks a bucket if clients have removed objects at an unusual rate, and it has lost at least 1,000 objects, or 100
 -- that were a tenth of it.
 create or replace function note_mass_deletion(b bucket) returns void language plpgsql as $$
@@ -147,7 +173,6 @@ declare
     unusual record;
     threshold bigint;
     began timestamptz;
-    covered_from timestamptz := b.history_from + interval '1 microsecond';
     lost bigint;
 begin
     -- The deletions may have begun in the last seconds of the minute before, and ended in the minute after.
@@ -162,19 +187,28 @@ begin
     where bucket_id = b.bucket_id and minute >= unusual.since;
     if coalesce(unusual.objects, 0) < threshold then
         return;
-    elsif can_undo_mass_deletion(b) or began < least(covered_from, b.mass_deletion_until) then
+    elsif can_undo_mass_deletion(b) or began < b.mass_deletion_until then
         -- The first deletions may be counted after later ones, so a known beginning can still move back.
         began := least(began, b.mass_deletion);
     else
+        b.earlier_mass_deletion := least(b.earlier_mass_deletion, b.mass_deletion);
+        b.earlier_mass_deletion_objects := b.earlier_mass_deletion_objects + b.mass_deletion_objects;
         b.mass_deletion_objects := 0;
     end if;
-    -- A writer can displace the history, for example by filling a quota. The counts then stand in for it.
-    lost := greatest(
-        case when covered_from < unusual.until then lost_objects(b, greatest(began, covered_from), unusual.until) end,
-        case when began < covered_from then unrestored_removals(b.bucket_id, began, unusual.until, true) end);
+    lost := lost_objects(b, began, unusual.until);
+    if began <= b.history_from then
+        -- The counts stand in for the missing part of the history.
+        select greatest(
+            lost, least(lost + sum(evicted_objects), sum(objects)),
+            unrestored_removals(b.bucket_id, began, unusual.until, p_only_old => true))
+        into lost from removal_count
+        where bucket_id = b.bucket_id and minute between date_trunc('minute', began) and unusual.until
+            and first_change >= began;
+    end if;
     update bucket set
         mass_deletion = began, mass_deletion_until = unusual.until,
-        mass_deletion_objects = greatest(lost, b.mass_deletion_objects)
+        mass_deletion_objects = greatest(lost, b.mass_deletion_objects),
+        earlier_mass_deletion = b.earlier_mass_deletion, earlier_mass_deletion_objects = b.earlier_mass_deletion_objects
     where bucket_id = b.bucket_id and lost >= threshold and mass_deletion_cleared = b.mass_deletion_cleared
         and (lost > mass_deletion_objects or mass_deletion <> began or mass_deletion_until <> unusual.until);
 end $$;

@@ -79,6 +79,9 @@ create table bucket (
     mass_deletion_checked timestamptz,
     -- Earlier removals were undone or dismissed, and are not reported again.
     mass_deletion_cleared timestamptz not null default '-infinity',
+    -- A mass deletion that could no longer be undone when the present one began. It is reported again after that one.
+    earlier_mass_deletion timestamptz,
+    earlier_mass_deletion_objects bigint not null default 0,
     -- The times for which a wrong clock has made the history unreliable.
     unreliable_times tstzmultirange not null default '{}',
     -- Of a staging bucket: the bucket for which it counts.
@@ -406,6 +409,8 @@ create table removal_count (
     objects bigint not null,
     -- The sum of usage_delta.removed_old.
     old_objects bigint not null default 0,
+    -- The lost objects whose history was deleted early (count_evicted_losses).
+    evicted_objects bigint not null default 0,
     primary key (bucket_id, minute)
 );
 create index removal_count_by_age on removal_count (minute);

@@ -215,7 +215,8 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 + HistoryOutputFormatter.time(deletion.getStarted())
                 + (deletion.hasAuthor() ? " by " + deletion.getAuthor().getName() : "")
                 + (deletion.getUndoAt().isEmpty()
-                        ? "\nthat is too long ago for a complete undo"
+                        ? "\nthe history no longer covers all of it; to list what can still be undone: "
+                                + history.command("undo", bucket)
                         : "\nto undo deletions and overwrites by "
                                 + (deletion.hasAuthor() ? "this author since then" : "all authors in that period")
                                 + ": " + undo)

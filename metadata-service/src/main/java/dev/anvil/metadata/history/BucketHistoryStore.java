@@ -176,7 +176,7 @@ public final class BucketHistoryStore {
     }
 
     public void dismissMassDeletion(BucketId bucket) {
-        database.call("select clear_mass_deletion(?)", bucket.value());
+        database.call("select clear_mass_deletion(?, p_dismissed => true)", bucket.value());
     }
 
     public static void requireValidRetention(@Nullable Duration retention) {

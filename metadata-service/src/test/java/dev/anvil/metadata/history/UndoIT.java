@@ -501,6 +501,66 @@ class UndoIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"120, false", "120, true", "60, false", "60, true"})
+    void evictionsDoNotHideTheLossOfYoungObjects(int evicted, boolean overwritten) {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        for (int i = 0; i < 120; i++) {
+            if (overwritten) {
+                HISTORY.put(bucket, "k" + i, 2, JOB);
+            } else {
+                HISTORY.delete(bucket, "k" + i, null, JOB);
+            }
+            if (i < evicted && i % 30 == 29) {
+                evict(bucket);
+            }
+        }
+
+        assertThat(hasMassDeletion(bucket)).isTrue();
+        assertThat(HISTORY.histories.describe(bucket).getMassDeletion().getObjects())
+                .isEqualTo(120);
+        HISTORY.histories.dismissMassDeletion(bucket);
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @Test
+    void evictedCleanUpsStatusFilesAndQueuesAreNoMassDeletion() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 105).forEach(i -> HISTORY.put(bucket, "own" + i, 1, JOB));
+        for (int i = 0; i < 105; i++) {
+            HISTORY.put(bucket, "status.json", 1, JOB);
+            HISTORY.put(bucket, "queue/" + i, 1, ALICE);
+            HISTORY.delete(bucket, "queue/" + i, null, JOB);
+            HISTORY.delete(bucket, "own" + i, null, JOB);
+            evict(bucket);
+        }
+
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @Test
+    void theRepairOfALaterMassDeletionDoesNotEndAnEarlierOne() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        CATALOGUE.database.update("""
+                update bucket set mass_deletion = now() - interval '2 days', mass_deletion_objects = 5000,
+                    mass_deletion_until = now() - interval '47 hours'
+                where bucket_id = ?""", bucket.value());
+        var earlier = HISTORY.histories.describe(bucket).getMassDeletion();
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        IntStream.range(0, 120).forEach(i -> HISTORY.delete(bucket, "k" + i, null, JOB));
+        assertThat(hasMassDeletion(bucket)).isTrue();
+        var later = HISTORY.histories.describe(bucket).getMassDeletion();
+        assertThat(later.getObjects()).isEqualTo(120);
+
+        HISTORY.run(undo(bucket, JOB.id(), PointInTime.parse(later.getUndoAt())));
+
+        assertThat(hasMassDeletion(bucket)).isTrue();
+        assertThat(HISTORY.histories.describe(bucket).getMassDeletion()).isEqualTo(earlier);
+        HISTORY.histories.dismissMassDeletion(bucket);
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, true", "1000, false"})
     void temporaryFilesDoNotMakeTheRemovalOfOldObjectsUsual(int oldYesterday, boolean reported) {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
@@ -704,6 +764,10 @@ class UndoIT {
                 select lost_objects(
                     b, (select min(first_change) from removal_count where bucket_id = b.bucket_id), now(), 3)
                 from bucket b where bucket_id = ?""", bucket.value());
+    }
+
+    private static void evict(BucketId bucket) {
+        var _ = CATALOGUE.expiry.step(bucket.value(), null, 1_000, HistoryExpiry.Cause.QUOTA);
     }
 
     private static void makeOld(BucketId bucket) {

@@ -266,7 +266,8 @@ public final class FindingCollector {
 
     private static String undoAdvice(Deletion deletion) {
         if (deletion.getUndoAt().isEmpty()) {
-            return "It is too long ago for a complete undo.";
+            return "The history no longer covers all of it. `anvil undo " + deletion.getBucket()
+                    + "` lists the changes that can still be undone.";
         }
         boolean byAll = deletion.getAuthor().isEmpty();
         boolean open = deletion.getUndoUntil().isEmpty();
