@@ -132,6 +132,10 @@ class ApplyIT {
                         .apply(server, false, true)
                         .losses())
                 .isEmpty();
+        assertThat(file("buckets: {shortened: {quota: 1KiB}}")
+                        .apply(server, false, true)
+                        .text())
+                .contains("exceed this quota");
         ManifestFile limit = file("maxHistory: 1h");
         await().until(() -> limit.apply(server, false, true).text().contains("! tenant default: The histories"));
 

@@ -226,6 +226,7 @@ class HistoryCommandsIT {
                 "object purge precious/a", "3 versions",
                 "snapshot delete precious before", "1 changed or deleted object",
                 "branch delete precious-work", "unmerged changes of 1 object",
+                "admin buckets update precious --quota-bytes 1", "5 B of history",
                 "history precious --retention off", "deleted for good");
 
         losses.forEach((command, loss) -> {
@@ -249,6 +250,7 @@ class HistoryCommandsIT {
             owner.putObject(put -> put.bucket("left").key("a"), RequestBody.fromString("12345"));
             owner.deleteObject(delete -> delete.bucket("left").key("a"));
             assertThat(refused("admin tenants update leaving --max-history 0s")).contains("5 B", "--yes");
+            assertThat(refused("admin tenants update leaving --quota-bytes 1")).contains("4 B of history", "--yes");
             owner.deleteBucket(delete -> delete.bucket("left"));
         }
 

@@ -7,6 +7,7 @@ import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.Usage;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.Listings;
 import dev.anvil.model.CommandFailure;
@@ -121,10 +122,17 @@ final class AdminBucketCommands {
     }
 
     @Command(name = "update", description = "Change the quota of a bucket.", mixinStandardHelpOptions = true)
-    int update(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin QuotaOptions quota) {
+    int update(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NameOption name,
+            @Mixin QuotaOptions quota,
+            @Mixin ConsentMixin consent) {
         String bucketName = name.value();
         if (!quota.isPresent()) {
             throw new CommandFailure("nothing to change: give --quota-bytes or --quota-objects");
+        }
+        if (!admin.permits(consent, server -> HistoryLoss.ofBucket(server, bucketName, quota.toUpdate()))) {
+            return 0;
         }
         return admin.run(
                 server -> server.buckets()

@@ -151,7 +151,9 @@ final class TenantCommands {
             throw new CommandFailure("nothing to change: give --display-name, --email, --quota-bytes, --quota-objects,"
                     + " --max-history or --max-lock");
         }
-        if (!admin.permits(consent, server -> lossByLimit(server, tenantName, limits))) {
+        boolean limitsHistory = limits.hasHistorySeconds() && limits.getHistorySeconds() >= 0;
+        if (!admin.permits(
+                consent, server -> HistoryLoss.ofTenant(server, tenantName, quota.toUpdate(), limitsHistory))) {
             return 0;
         }
         var request = UpdateTenantRequest.newBuilder().setName(tenantName).setQuota(quota.toUpdate());
@@ -185,28 +187,16 @@ final class TenantCommands {
                 "tenant " + tenant + " deleted");
     }
 
-    private static String lossByLimit(AdminClient server, String tenant, RetentionLimits limits) {
-        long bytes = limits.hasHistorySeconds() && limits.getHistorySeconds() >= 0 ? historyBytes(server, tenant) : 0;
-        return bytes == 0
-                ? ""
-                : "The histories of its buckets have " + new HumanReadableBytes(bytes)
-                        + ". The part that is older than the limit is deleted for good.";
-    }
-
     private static String lossByDeletion(AdminClient server, String tenant) {
         if (!Listings.buckets(server, tenant, "").isEmpty()) {
             throw new CommandFailure("tenant " + tenant + " owns buckets: delete them first");
         }
-        long bytes = historyBytes(server, tenant);
-        return bytes == 0
-                ? ""
-                : "Its deleted buckets, with " + new HumanReadableBytes(bytes) + ", can no longer be brought back.";
-    }
-
-    private static long historyBytes(AdminClient server, String tenant) {
-        return server.tenants()
+        long bytes = server.tenants()
                 .getTenantUsage(
                         GetTenantUsageRequest.newBuilder().setName(tenant).build())
                 .getHistoryBytes();
+        return bytes == 0
+                ? ""
+                : "Its deleted buckets, with " + new HumanReadableBytes(bytes) + ", can no longer be brought back.";
     }
 }

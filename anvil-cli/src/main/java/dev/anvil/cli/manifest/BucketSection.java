@@ -13,6 +13,7 @@ import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.cli.admin.HistoryLoss;
 import dev.anvil.cli.history.BucketHistoryCommand;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
 import dev.anvil.client.Listings;
@@ -153,6 +154,9 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
             Stream.of(BucketField.values())
                     .filter(each -> !changed.contains(each.field))
                     .forEach(each -> documents.remove(each.setting));
+            if (before != null && changed.contains(QuotaField.NAME)) {
+                plan.noteLoss(subject, HistoryLoss.ofBucket(tenant.server(), name, QuotaField.update(after)));
+            }
             if (changed.contains(HISTORY)) {
                 plan.noteLoss(
                         subject,

@@ -7,9 +7,9 @@ import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
-import dev.anvil.admin.v1.GetTenantUsageRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.cli.admin.HistoryLoss;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
@@ -17,7 +17,6 @@ import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanDurationFormat;
-import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.RetentionLimits;
 import dev.anvil.status.QuotaProtoConverter;
 import java.io.IOException;
@@ -200,7 +199,8 @@ public final class ManifestFile {
         if (plan.compare(subject, before, after)) {
             AdminClient server = tenant.server();
             if (stored != null) {
-                plan.noteLoss(subject, lossByLimit(server, stored, limit(history)));
+                boolean shortens = shortensHistory(stored, limit(history));
+                plan.noteLoss(subject, HistoryLoss.ofTenant(server, tenant.name(), QuotaField.update(after), shortens));
             }
             if (before == null) {
                 plan.add(
@@ -225,21 +225,10 @@ public final class ManifestFile {
         return new RetentionLimits(limit(history), limit(lock));
     }
 
-    private static String lossByLimit(AdminClient server, Tenant tenant, @Nullable Duration limit) {
+    private static boolean shortensHistory(Tenant tenant, @Nullable Duration limit) {
         Duration former =
                 QuotaProtoConverter.limits(tenant.getRetentionLimits()).history();
-        if (limit == null || (former != null && limit.compareTo(former) >= 0)) {
-            return "";
-        }
-        long bytes = server.tenants()
-                .getTenantUsage(GetTenantUsageRequest.newBuilder()
-                        .setName(tenant.getName())
-                        .build())
-                .getHistoryBytes();
-        return bytes == 0
-                ? ""
-                : "The histories of its buckets have " + new HumanReadableBytes(bytes)
-                        + ". The part that is older than maxHistory is deleted for good.";
+        return limit != null && (former == null || limit.compareTo(former) < 0);
     }
 
     static Map<String, Object> fields(Tenant tenant) {

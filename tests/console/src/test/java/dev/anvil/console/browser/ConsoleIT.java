@@ -889,6 +889,27 @@ class ConsoleIT {
     }
 
     @Test
+    void quotaFormsAskIfHistoryIsAtStake() {
+        createPlainBucket("squeezed", "a.txt").put("squeezed", "a.txt", "text/plain", "newer");
+        Locator question = page.locator(".dialog-question");
+
+        page.navigate("/buckets/squeezed/settings/quota");
+        page.locator("input[name=size]").fill("1GiB");
+        click("Save");
+        assertThat(question).containsText("deleted for good");
+        click("Change");
+        assertThat(page.getByLabel("Used part of the quota")).isVisible();
+
+        page.navigate("/access/tenants?q=default");
+        page.getByLabel("Actions for default").click();
+        page.getByText("Change quota").click();
+        clickInDialog("Save");
+        assertThat(question).containsText("longest history is deleted for good");
+        click("Change");
+        assertThat(page.getByLabel("Longest history")).isHidden();
+    }
+
+    @Test
     void filtersFindPresentAndDeletedFiles() throws IOException {
         SampleData data = createPlainBucket("sieve", "2026/notes.txt");
         data.put("sieve", "2026/Lake.jpg", "image/jpeg", SampleData.photo(0));
