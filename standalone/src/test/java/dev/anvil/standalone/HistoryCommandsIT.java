@@ -22,6 +22,7 @@ import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -215,6 +216,24 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void withoutAHistoryARestoreAsksBeforeItReplacesAndPromisesNoUndo() {
+        create("forgetful", Map.of("a", "old"));
+        anvil("history forgetful --retention off");
+        anvil("snapshot create forgetful before");
+        put("forgetful", "a", "the only copy");
+
+        assertThat(refused("restore forgetful --to before --keep-new")).contains("cannot be undone", "--yes");
+        assertThat(refused("undo forgetful --since 1h")).contains("keeps no history");
+        assertThat(content("forgetful")).containsEntry("a", "the only copy");
+
+        assertThat(anvil("restore forgetful --to before --yes"))
+                .contains("1 reverted")
+                .doesNotContain("to undo this");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !anvil("history forgetful").contains("--since"));
+    }
+
+    @Test
     void commandsThatDeleteForGoodShowTheLossAndAsk() {
         create("precious", Map.of("a", "old", "b", "old"));
         anvil("snapshot create precious before");
@@ -362,7 +381,7 @@ class HistoryCommandsIT {
 
         assertThat(anvil("restore closed --to open --dry-run")).contains("2 objects would return without");
         anvil("undelete closed/public-read");
-        assertThat(anvil("restore closed --to open")).contains("1 added and 0 replaced");
+        assertThat(anvil("restore closed --to open")).contains("1 brought back and 0 reverted");
         assertThat(grants("closed", "public-read")).containsExactly("FULL_CONTROL");
         assertThat(grants("closed", "authenticated-read")).containsExactly("FULL_CONTROL");
         assertThat(grants("closed", "public-read-write"))
@@ -593,7 +612,7 @@ class HistoryCommandsIT {
         assertThat(refused("object purge guarded/a --yes")).contains("locked until");
         assertThat(anvil("snapshot diff guarded clean")).containsPattern("replaced +9 B +a");
         assertThat(content("guarded--at-clean")).isEqualTo(Map.of("a", "plain"));
-        anvil("restore guarded --to clean");
+        anvil("restore guarded --to clean --yes");
         assertThat(content("guarded")).isEqualTo(Map.of("a", "plain"));
 
         anvil("snapshot create guarded unlocked");

@@ -21,6 +21,7 @@ import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -93,7 +94,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 state,
                 () -> cancelled
                         + settings(state)
-                        + changes(state.getChangesList())
+                        + changes(state.getChangesList(), MessageTimes.instant(state.getEarliest()))
                         + (state.hasMassDeletion() ? massDeletion(state.getMassDeletion()) : ""));
     }
 
@@ -186,7 +187,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 .render();
     }
 
-    private String changes(List<BucketChange> changes) {
+    private String changes(List<BucketChange> changes, Instant earliest) {
         Table table = new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH");
         for (BucketChange change : changes) {
             table.row(
@@ -197,7 +198,9 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     change.getAdded(),
                     change.getReplaced(),
                     change.getDeleted(),
-                    change.getUndoAt().isEmpty() || HistoryMessages.objects(change) == 0
+                    change.getUndoAt().isEmpty()
+                                    || HistoryMessages.objects(change) == 0
+                                    || MessageTimes.instant(change.getStarted()).isBefore(earliest)
                             ? "-"
                             : history.undoCommand(new ObjectSelection(bucket, change.getPrefix(), false), change));
         }

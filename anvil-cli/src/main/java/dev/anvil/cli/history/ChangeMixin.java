@@ -1,6 +1,8 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.history.DifferencePages;
@@ -18,6 +20,8 @@ import picocli.CommandLine.Option;
 
 /** What the commands for restores, undeletions, undos and merges share: the dry run, the progress and the report. */
 final class ChangeMixin {
+    static final String HISTORY_IS_OFF = "the history of the bucket is off, so this cannot be undone";
+
     @Option(names = "--dry-run", description = "Change nothing, and list what would change.")
     private boolean dryRun;
 
@@ -30,7 +34,7 @@ final class ChangeMixin {
     @Mixin
     private final DifferenceListMixin differences = new DifferenceListMixin();
 
-    /** @param undo the command that undoes the change, or null if nothing has changed */
+    /** @param undo the command that undoes the change, or null if there is none */
     record Report(
             String bucket, BucketChange change, @Nullable String undo) {}
 
@@ -113,6 +117,19 @@ final class ChangeMixin {
         return await(planned, planned.start(), bucket);
     }
 
+    /** A caller may be allowed to change a bucket but not to read its settings. The history then counts as on. */
+    static boolean hasHistory(HistoryServiceBlockingStub server, String bucket) {
+        try {
+            return HistoryMessages.isOn(server.getHistory(
+                    GetHistoryRequest.newBuilder().setBucket(bucket).build()));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
     /**
      * Prints the result of a change with the command that undoes it, and returns the exit code.
      *
@@ -120,13 +137,20 @@ final class ChangeMixin {
      * @param unchanged the text for a change without objects
      */
     static int report(
-            HistoryCommandMixin history, ObjectSelection objects, BucketChange change, String done, String unchanged) {
+            HistoryCommandMixin history,
+            ObjectSelection objects,
+            BucketChange change,
+            boolean undoable,
+            String done,
+            String unchanged) {
         if (HistoryMessages.objects(change) == 0) {
             return history.show(new Report(objects.bucket(), change, null), () -> unchanged);
         }
-        String undo = history.undoCommand(objects, change);
+        String undo = undoable ? history.undoCommand(objects, change) : null;
         return history.show(
                 new Report(objects.bucket(), change, undo),
-                () -> done + ": " + HistoryOutputFormatter.totals(change) + "\nto undo this: " + undo);
+                () -> done + ": " + HistoryOutputFormatter.totals(change)
+                        + HistoryOutputFormatter.skipped(change.getSkipped()) + "\n"
+                        + (undoable ? "to undo this: " + undo : HISTORY_IS_OFF));
     }
 }

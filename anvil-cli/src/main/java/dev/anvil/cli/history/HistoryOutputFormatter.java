@@ -44,7 +44,8 @@ final class HistoryOutputFormatter {
     }
 
     static String totals(BucketChange change) {
-        return totals(Wording.PAST, change.getAdded(), change.getReplaced(), change.getDeleted(), change.getBytes());
+        Wording wording = change.getKind() == BucketChange.Kind.MERGE ? Wording.PAST : Wording.REVERTED;
+        return totals(wording, change.getAdded(), change.getReplaced(), change.getDeleted(), change.getBytes());
     }
 
     static String totals(DifferencePages.Summary summary, Wording wording) {

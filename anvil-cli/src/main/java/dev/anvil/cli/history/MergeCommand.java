@@ -58,6 +58,7 @@ public final class MergeCommand implements Callable<Integer> {
             }
             return 0;
         }
+        boolean undoable = ChangeMixin.hasHistory(server, target);
         BucketChange merged = ChangeMixin.run(planned, target);
         if (merged.getState() == BucketChange.State.CONFLICT) {
             var _ = history.show(
@@ -72,6 +73,7 @@ public final class MergeCommand implements Callable<Integer> {
                 history,
                 ObjectSelection.wholeBucket(target),
                 merged,
+                undoable,
                 "merged " + subject,
                 "nothing to merge: " + name + " has no new changes");
     }

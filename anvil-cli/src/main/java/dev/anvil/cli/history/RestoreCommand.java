@@ -61,7 +61,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--keep-new", description = "Do not delete the objects that were added since then.")
     private boolean keepNew;
 
-    @Option(names = "--yes", description = "Do not ask before deleting the objects that were added since then.")
+    @Option(names = "--yes", description = "Do not ask before discarding newer objects.")
     private boolean confirmed;
 
     @Option(
@@ -86,34 +86,47 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private int restore(HistoryServiceBlockingStub server, ObjectSelection objects) {
-        PlannedChange planned = change.withOptions(PlannedChange.restore(
-                server, objects.restoreTo(to.toString()).setKeepNew(keepNew).build()));
+        PlannedChange planned = plan(server, objects, keepNew);
         String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
             return ChangeMixin.showPreview(history, summary, Wording.WILL_REVERT, "restoring " + subject);
         }
-        if (!confirmed && !keepNew) {
-            confirmDeletions(change.preview(planned), subject);
+        boolean undoable = ChangeMixin.hasHistory(server, objects.bucket());
+        if (!confirmed && !(keepNew && undoable)) {
+            DifferencePages.Summary summary = change.preview(planned);
+            confirmLosses(summary, subject, undoable);
+            // An object that is uploaded after the preview must not be deleted without a question.
+            planned = plan(server, objects, summary.deleted() == 0);
         }
         return ChangeMixin.report(
                 history,
                 objects,
                 ChangeMixin.run(planned, objects.bucket()),
+                undoable,
                 "restored " + subject,
                 "nothing to restore: " + objects + (keepNew ? " has lost nothing since " : " has not changed since ")
                         + HistoryOutputFormatter.point(to));
     }
 
-    private void confirmDeletions(DifferencePages.Summary summary, String subject) {
-        if (summary.deleted() == 0) {
+    private PlannedChange plan(HistoryServiceBlockingStub server, ObjectSelection objects, boolean keepingNew) {
+        return change.withOptions(PlannedChange.restore(
+                server, objects.restoreTo(to.toString()).setKeepNew(keepingNew).build()));
+    }
+
+    private void confirmLosses(DifferencePages.Summary summary, String subject, boolean undoable) {
+        long lost = summary.deleted() + (undoable ? 0 : summary.replaced());
+        if (lost == 0) {
             return;
         }
         history.print(ChangeMixin.previewText(summary, Wording.WILL_REVERT, "restoring " + subject));
-        String newer = HumanReadableText.count(summary.deleted(), "newer object");
-        if (!Terminal.confirm("Restore, and delete " + newer + "?")) {
-            throw new CommandFailure("nothing was changed, because the restore would delete " + newer
-                    + ": repeat the command with --yes or --keep-new");
+        if (!undoable) {
+            history.print(ChangeMixin.HISTORY_IS_OFF);
+        }
+        String loss = (undoable ? "delete " : "delete or replace ") + HumanReadableText.count(lost, "newer object");
+        if (!Terminal.confirm("Restore, and " + loss + "?")) {
+            throw new CommandFailure("nothing was changed, because the restore would " + loss
+                    + ": repeat the command with --yes or " + (undoable ? "--keep-new" : "--into"));
         }
     }
 

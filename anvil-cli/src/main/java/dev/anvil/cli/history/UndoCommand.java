@@ -15,6 +15,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.CommandFailure;
@@ -196,11 +197,13 @@ public final class UndoCommand implements Callable<Integer> {
             throw new CommandFailure("nothing was changed: to undo these changes, repeat the command with --yes");
         }
         BucketChange done = ChangeMixin.run(planned, objects.bucket());
-        String redo = history.undoCommand(objects, done);
-        return history.show(
-                new ChangeMixin.Report(objects.bucket(), done, redo),
-                () -> "undone: " + HistoryOutputFormatter.totals(done)
-                        + HistoryOutputFormatter.skipped(done.getSkipped()) + "\nto undo this: " + redo);
+        return ChangeMixin.report(
+                history,
+                objects,
+                done,
+                HistoryMessages.isOn(state),
+                "undone",
+                "nothing was undone" + HistoryOutputFormatter.skipped(done.getSkipped()));
     }
 
     /** An upload and its deletion cancel each other out. Returns how to get such objects back, if there are any. */

@@ -6,6 +6,7 @@ import dev.anvil.api.v1.Difference;
 /** The words for differences. A preview says what will happen, so that it is not read as a report of the past. */
 enum Wording {
     PAST("CHANGE", "", "added", "replaced", "deleted"),
+    REVERTED("CHANGE", "", "brought back", "reverted", "deleted"),
     WILL_COPY("WILL", "to ", "add", "replace", "delete"),
     WILL_REVERT("WILL", "to ", "bring back", "revert", "delete");
 

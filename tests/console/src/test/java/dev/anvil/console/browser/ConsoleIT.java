@@ -1185,6 +1185,7 @@ class ConsoleIT {
         page.getByLabel("User, role or access key").fill("wild+agent");
         clickInDialog("Preview");
         assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Will bring back", "Will delete"});
+        assertThat(dialog).containsText("1 to bring back");
         page.getByLabel("Keep the files").check();
         assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Will bring back"});
         assertThat(page.locator(".htmx-settling")).hasCount(0);
