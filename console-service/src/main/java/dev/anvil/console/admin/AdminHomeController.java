@@ -19,6 +19,7 @@ import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.NodeInfo;
+import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -140,5 +141,18 @@ final class AdminHomeController {
                 .stream()
                 .map(TrafficChartPoint::of)
                 .toList();
+    }
+
+    /** The sums of several samples of the traffic. Failures are responses with a status from 500. */
+    public record TrafficTotals(long requests, long failures, long sentBytes, long receivedBytes) {
+        static TrafficTotals of(List<TrafficStatistics> samples) {
+            return new TrafficTotals(
+                    samples.stream()
+                            .mapToLong(sample -> sample.requests().total())
+                            .sum(),
+                    samples.stream().mapToLong(TrafficStatistics::serverErrors).sum(),
+                    samples.stream().mapToLong(TrafficStatistics::sentBytes).sum(),
+                    samples.stream().mapToLong(TrafficStatistics::receivedBytes).sum());
+        }
     }
 }

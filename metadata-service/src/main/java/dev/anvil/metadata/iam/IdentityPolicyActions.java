@@ -10,7 +10,6 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
 import dev.anvil.metadata.identity.IdentityKind;
-import dev.anvil.metadata.identity.NamedPolicy;
 import dev.anvil.model.IamErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -180,4 +179,11 @@ final class IdentityPolicyActions implements IamActionFamily {
                 IamErrorCode.NO_SUCH_ENTITY,
                 "The " + identity.kind().lowerCaseName() + " policy with name " + policy + " cannot be found.");
     }
+
+    /**
+     * A policy in JSON.
+     *
+     * @param name the name of an inline policy or the ARN of a managed one
+     */
+    public record NamedPolicy(String name, String document) {}
 }

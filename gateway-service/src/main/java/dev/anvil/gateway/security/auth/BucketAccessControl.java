@@ -7,7 +7,6 @@ import dev.anvil.gateway.security.acl.Acl;
 import dev.anvil.gateway.security.acl.AclJsonCodec;
 import dev.anvil.gateway.security.acl.Grantee;
 import dev.anvil.gateway.security.acl.ObjectOwnership;
-import dev.anvil.gateway.security.acl.PublicAccessBlock;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
 import dev.anvil.policy.PolicyDecision;
@@ -109,5 +108,14 @@ public record BucketAccessControl(
 
     private static XmlElement xml(String document) {
         return XmlReader.parse(document.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** S3's Block Public Access: whether new public ACLs and policies are refused, and existing ones ignored. */
+    public record PublicAccessBlock(
+            boolean blockPublicAcls,
+            boolean ignorePublicAcls,
+            boolean blockPublicPolicy,
+            boolean restrictPublicBuckets) {
+        public static final PublicAccessBlock NONE = new PublicAccessBlock(false, false, false, false);
     }
 }

@@ -152,4 +152,13 @@ public final class MdnsDiscovery implements AutoCloseable {
             }
         }
     }
+
+    /**
+     * Receives discovered addresses, each with its peer id. It is called for every announcement, possibly from several
+     * threads, and must not block.
+     */
+    @FunctionalInterface
+    public interface DiscoveryListener {
+        void found(Multiaddr address);
+    }
 }

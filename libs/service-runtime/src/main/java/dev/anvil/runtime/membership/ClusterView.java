@@ -4,7 +4,6 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,15 +98,6 @@ public record ClusterView(
     /** Returns the nodes with this role that are up. */
     public Stream<NodeView> up(NodeRole role) {
         return nodes.stream().filter(node -> node.role() == role && node.state() == NodeState.UP);
-    }
-
-    /** Work that is needed only once in a region is done by the worker with the lowest id. */
-    public boolean isFirstWorker(NodeId worker) {
-        return up(NodeRole.GC_WORKER)
-                .map(NodeView::id)
-                .min(Comparator.comparing(NodeId::toString))
-                .filter(worker::equals)
-                .isPresent();
     }
 
     private static NodeView healthier(NodeView first, NodeView second) {

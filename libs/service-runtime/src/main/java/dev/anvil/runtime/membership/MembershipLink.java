@@ -210,4 +210,11 @@ public final class MembershipLink implements AutoCloseable {
                 .dividedBy(2)
                 .plusNanos(ThreadLocalRandom.current().nextLong(max * 500_000));
     }
+
+    /** Opens streams to membership processes. */
+    @FunctionalInterface
+    public interface MembershipDialer {
+        /** Does not wait for the connection. Problems are reported when the stream is used. */
+        MembershipStream dial(HostPort peer);
+    }
 }
