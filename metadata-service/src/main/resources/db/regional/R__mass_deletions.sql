@@ -59,21 +59,28 @@ returns boolean language sql stable as $$
         and p_before.author = coalesce(p_after.author, p_before.removed_by)) is true
 $$;
 
+create or replace function counted_removals(p_bucket uuid, p_from timestamptz, p_until timestamptz, p_only_old boolean)
+returns bigint language sql stable as $$
+    select coalesce(sum(case when p_only_old then old_objects else objects end), 0)::bigint from removal_count
+    where bucket_id = p_bucket and minute between date_trunc('minute', p_from) and p_until and first_change >= p_from
+$$;
+
 -- The counted removals of a period, or 0 if changes have restored nine tenths of that number.
 create or replace function unrestored_removals(
     p_bucket uuid, p_from timestamptz, p_until timestamptz, p_only_old boolean
 ) returns bigint language plpgsql stable as $$
 declare
-    removals bigint;
+    removals bigint := counted_removals(p_bucket, p_from, p_until, p_only_old);
     restored bigint;
-    deleted_later bigint;
+    unrelated bigint;
 begin
-    select coalesce(sum(case when p_only_old then old_objects else objects end), 0) into removals from removal_count
-    where bucket_id = p_bucket and minute between date_trunc('minute', p_from) and p_until and first_change >= p_from;
-    select coalesce(sum(deleted), 0) into deleted_later from edit_count where bucket_id = p_bucket and minute > p_until;
+    select coalesce(sum(deleted), 0) into unrelated from edit_count where bucket_id = p_bucket and minute > p_until;
+    if p_only_old then
+        unrelated := unrelated + counted_removals(p_bucket, '-infinity', p_until, false) - removals;
+    end if;
     -- The user of one folder can delete and restore at will, so changes of a prefix count only with their net gain.
     select coalesce(sum(greatest(added + replaced - removed, 0)) filter (where prefix = ''), 0)
-        + greatest(sum(added - deleted) filter (where prefix <> '') - deleted_later, 0)
+        + greatest(sum(added - deleted) filter (where prefix <> '') - unrelated, 0)
     into restored from bucket_change
     where bucket_id = p_bucket and kind in ('RESTORE', 'UNDELETE', 'UNDO') and published > p_from;
     return case when restored >= 0.9 * removals then 0 else removals end;
@@ -198,9 +205,7 @@ begin
     lost := lost_objects(b, began, unusual.until);
     if began <= b.history_from then
         -- The counts stand in for the missing part of the history.
-        select greatest(
-            lost, least(lost + sum(evicted_objects), sum(objects)),
-            unrestored_removals(b.bucket_id, began, unusual.until, p_only_old => true))
+        select greatest(lost, least(lost + sum(evicted_objects), sum(objects)), sum(old_objects))
         into lost from removal_count
         where bucket_id = b.bucket_id and minute between date_trunc('minute', began) and unusual.until
             and first_change >= began;

@@ -580,6 +580,30 @@ class UndoIT {
     }
 
     @Test
+    void undeletedTemporaryFilesDoNotHideAMassDeletionWhoseHistoryIsEvicted() {
+        BucketId bucket = withUndeletedDecoys(120, "");
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+
+        assertThat(hasMassDeletion(bucket)).isTrue();
+    }
+
+    @Test
+    void aFolderOfUndeletedTemporaryFilesDoesNotHideRemovalsThatAreTooManyToExamine() {
+        assertThat(lostBeyondTheLimit(withUndeletedDecoys(5, "decoy/"))).isEqualTo(5);
+    }
+
+    /** Returns a bucket that has lost its old objects, after as many temporary files were undeleted. */
+    private static BucketId withUndeletedDecoys(int count, String prefix) {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, count).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        makeOld(bucket);
+        IntStream.range(0, count).forEach(i -> putAndDelete(bucket, "decoy/" + i, JOB));
+        runAsWriter(ChangeRequest.undelete(bucket, null, prefix, false), JOB);
+        IntStream.range(0, count).forEach(i -> HISTORY.delete(bucket, "k" + i, null, JOB));
+        return bucket;
+    }
+
+    @Test
     void aMassDeletionOutlastsTheHistoryUntilItIsDismissed() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
         IntStream.range(0, 260).forEach(i -> HISTORY.put(bucket, "k" + i % 130, 1, JOB));
