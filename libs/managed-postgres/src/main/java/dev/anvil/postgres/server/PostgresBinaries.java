@@ -118,7 +118,9 @@ public final class PostgresBinaries {
         TarArchiveInputStream tar = new TarArchiveInputStream(archive);
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             Path file = target.resolve(entry.getName()).normalize();
-            if (!file.startsWith(target)) {
+            // Later entries would be written through a link. The programs have links only to files beside them.
+            String link = entry.getLinkName();
+            if (!file.startsWith(target) || link.contains("/") || link.startsWith(".")) {
                 throw new IOException("the PostgreSQL archive has an entry outside its folder: " + entry.getName());
             }
             if (entry.isDirectory()) {
@@ -127,7 +129,7 @@ public final class PostgresBinaries {
             }
             Files.createDirectories(file.getParent());
             if (entry.isSymbolicLink()) {
-                Files.createSymbolicLink(file, Path.of(entry.getLinkName()));
+                Files.createSymbolicLink(file, Path.of(link));
             } else {
                 Files.copy(tar, file);
                 if ((entry.getMode() & EXECUTABLE) != 0) {
