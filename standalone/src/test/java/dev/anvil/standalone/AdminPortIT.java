@@ -38,15 +38,38 @@ class AdminPortIT {
                                 () -> client.administration().users().getCaller(GetCallerRequest.getDefaultInstance()))
                         .hasMessageContaining("only ANVIL_ADMIN_BIND_ADDR");
             }
+            String administrator = up.keys().id() + ":" + up.keys().secret();
             for (String address : List.of(admin, api.toString(), up.s3Endpoint().toString())) {
                 assertThat(tool.run("curl", "--silent", address + "/minio/v2/metrics/cluster")
                                 .output())
                         .contains(address.equals(admin) ? "AccessDenied" : "does not offer administration");
+                assertThat(iam(tool, administrator, address, "CreateUser"))
+                        .contains(address.equals(admin) ? "<CreateUserResult>" : "does not offer administration");
             }
+            assertThat(iam(tool, administrator, api.toString(), "GetUser")).contains("<GetUserResult>");
+            iam(tool, administrator, admin, "AttachUserPolicy&PolicyArn=arn:aws:iam::aws:policy/AdministratorAccess");
+            String bob = iam(tool, administrator, admin, "CreateAccessKey")
+                    .replaceAll("(?s).*<AccessKeyId>(.*?)<.*<SecretAccessKey>(.*?)<.*", "$1:$2");
+            assertThat(iam(tool, bob, api.toString(), "CreateAccessKey")).contains("<CreateAccessKeyResult>");
             up.anvil("admin", "nodes", "list").succeeded();
             assertThat(tool.run("curl", "--fail", up.value("ANVIL_MANAGEMENT") + "/actuator/health/rollout")
                             .output())
                     .contains("caughtUp");
         }
+    }
+
+    private static String iam(Tool tool, String key, String address, String action) {
+        String form = "UserName=bob&Action=" + action;
+        return tool.run(
+                        "curl",
+                        "--silent",
+                        "--aws-sigv4",
+                        "aws:amz:us-east-1:iam",
+                        "-u",
+                        key,
+                        "-d",
+                        form,
+                        address + "/")
+                .output();
     }
 }

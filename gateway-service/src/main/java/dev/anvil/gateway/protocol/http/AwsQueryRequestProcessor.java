@@ -1,10 +1,13 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
+import dev.anvil.gateway.protocol.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.query.AwsQueryException;
 import dev.anvil.gateway.protocol.query.AwsQueryRequest;
 import dev.anvil.gateway.protocol.s3.S3Response;
+import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.xml.XmlWriter;
@@ -28,6 +31,8 @@ final class AwsQueryRequestProcessor {
     private final List<AwsQueryApi> apis;
     private final ApiAuthenticator authenticator;
     private final TargetResolver targets;
+    private final ListenAddresses addresses;
+    private final CredentialLookup credentials;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
@@ -35,11 +40,15 @@ final class AwsQueryRequestProcessor {
             List<AwsQueryApi> apis,
             ApiAuthenticator authenticator,
             TargetResolver targets,
+            ListenAddresses addresses,
+            CredentialLookup credentials,
             InstantSource clock,
             BooleanSupplier stopping) {
         this.apis = List.copyOf(apis);
         this.authenticator = authenticator;
         this.targets = targets;
+        this.addresses = addresses;
+        this.credentials = credentials;
         this.clock = clock;
         this.stopping = stopping;
     }
@@ -59,7 +68,7 @@ final class AwsQueryRequestProcessor {
                         && !targets.hasBucket(incoming.origin().host());
     }
 
-    S3Response process(IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
+    S3Response process(IncomingRequest incoming, int port, HttpRequestState state, HttpRequestBody.Source source) {
         String namespace = signedApi(incoming).map(AwsQueryApi::namespace).orElse("");
         try {
             AwsQueryRequest request = readRequest(incoming, state, source);
@@ -75,6 +84,10 @@ final class AwsQueryRequestProcessor {
                         400, "InvalidAction", "Could not find operation " + request.action() + " of " + api.service());
             }
             state.setOperation(request.action());
+            if (!addresses.offersAdministrationOn(port) && isAdministration(api, request)) {
+                throw AwsQueryException.accessDenied("This port does not offer administration. A super-admin can call "
+                        + request.action() + " only at ANVIL_ADMIN_BIND_ADDR.");
+            }
             Consumer<XmlWriter> result = api.execute(request);
             return S3Response.ok().xml(xml -> writeResult(xml, request, api.namespace(), result));
         } catch (AwsQueryException e) {
@@ -83,6 +96,14 @@ final class AwsQueryRequestProcessor {
             S3ErrorException error = ExceptionConverter.toS3(e, state.id(), stopping.getAsBoolean());
             return errorResponse(AwsQueryException.of(error), namespace, state);
         }
+    }
+
+    /** Tenants manage their own users on every port, but a super-admin can also change other administrators. */
+    private boolean isAdministration(AwsQueryApi api, AwsQueryRequest request) {
+        return api.service().equals("iam")
+                && AdministratorIamExecutor.isChange(request.action())
+                && request.caller() instanceof Caller.User user
+                && user.isSuperAdmin(credentials);
     }
 
     private AwsQueryRequest readRequest(

@@ -102,7 +102,7 @@ final class GatewayServlet extends HttpServlet {
                 state.markHealthCheck();
                 s3Response = healthPage.respond(incoming);
             } else if (queryProcessor.accepts(incoming)) {
-                s3Response = queryProcessor.process(incoming, state, body);
+                s3Response = queryProcessor.process(incoming, clients.serverPortOf(request), state, body);
             } else if (minioAdminProcessor.accepts(incoming)) {
                 s3Response = minioAdminProcessor.process(incoming, clients.serverPortOf(request), state, body);
             } else {

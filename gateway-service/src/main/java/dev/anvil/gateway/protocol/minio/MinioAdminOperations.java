@@ -3,11 +3,9 @@ package dev.anvil.gateway.protocol.minio;
 import static java.util.Map.entry;
 
 import dev.anvil.gateway.backend.cache.CredentialLookup;
-import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AdminRole;
 import dev.anvil.model.UserId;
 import java.time.Duration;
 import java.util.List;
@@ -141,7 +139,7 @@ final class MinioAdminOperations implements MinioAdminApi {
             throw MinioAdminException.notImplemented("Anvil does not support the operation '" + request.operation()
                     + "' of MinIO's administration API." + alternative(request.operation()));
         }
-        if (isAdministrator(request.key().owner())) {
+        if (request.key().owner().isSuperAdmin(credentials)) {
             return operation.execute(new MinioAdminCall(request, true, iam, cipher));
         }
         if (!FOR_ALL_USERS.contains(request.operation())) {
@@ -171,16 +169,6 @@ final class MinioAdminOperations implements MinioAdminApi {
         } finally {
             turnOfUsers.release();
         }
-    }
-
-    private boolean isAdministrator(Caller.User caller) {
-        AdminRole role = caller.session() == null
-                ? credentials
-                        .find(caller.accessKeyId())
-                        .map(Credential::adminRole)
-                        .orElse(AdminRole.NONE)
-                : caller.session().adminRole();
-        return role == AdminRole.SUPER_ADMIN;
     }
 
     private static String alternative(String operation) {

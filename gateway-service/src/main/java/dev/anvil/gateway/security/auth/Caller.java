@@ -1,7 +1,10 @@
 package dev.anvil.gateway.security.auth;
 
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.gateway.backend.cache.CredentialLookup;
+import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.Tenant;
+import dev.anvil.model.AdminRole;
 import dev.anvil.model.Author;
 import dev.anvil.model.UserId;
 import dev.anvil.policy.EffectivePermissions;
@@ -94,6 +97,13 @@ public sealed interface Caller {
         /** Returns " started by" and an identity if this is the session of a role, otherwise an empty string. */
         public String startedBy() {
             return session == null || session.startedBy().isEmpty() ? "" : " started by " + session.startedBy();
+        }
+
+        public boolean isSuperAdmin(CredentialLookup credentials) {
+            AdminRole role = session == null
+                    ? credentials.find(accessKeyId).map(Credential::adminRole).orElse(AdminRole.NONE)
+                    : session.adminRole();
+            return role == AdminRole.SUPER_ADMIN;
         }
     }
 }
