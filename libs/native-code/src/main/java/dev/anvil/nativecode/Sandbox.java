@@ -16,14 +16,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
  * Runs a program that may contain hostile code.
  * <a href="https://docs.kernel.org/userspace-api/landlock.html">Landlock</a> limits its files, and on newer kernels
- * also its TCP connections and signals. A seccomp filter refuses all other sockets, through which it could ask systemd
+ * also its TCP ports and signals. A seccomp filter refuses all other sockets, through which it could ask systemd
  * or Docker to run commands. Another one protects the permissions of files, which Landlock does not cover.
  *
  * <p>A small JVM restricts itself and is then replaced by the program. A restricted thread of the calling JVM would
@@ -31,9 +30,10 @@ import java.util.stream.Stream;
  *
  * @param readable the files and folders that may be read and executed; those that do not exist are ignored
  * @param writable those that may be read and changed, without creating links or devices
- * @param port the only one to which the program may connect
+ * @param ports the only ones that the program may bind or connect to. Without any, it has no network on any kernel: it
+ *     can only accept connections on Unix sockets
  */
-public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port) {
+public record Sandbox(List<Path> readable, List<Path> writable, List<Integer> ports) {
     private static final String CLASS_FILE = "Sandbox.class";
 
     // The following numbers are those of Linux on x86-64 and AArch64.
@@ -49,12 +49,15 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
     private static final int SECCOMP_MODE_FILTER = 2;
     private static final long ALLOW = 0x7fff_0000_0000_0006L;
     private static final long REFUSE = 0x0005_000d_0000_0006L; // with EACCES
+    private static final long IGNORE = 0x0005_0000_0000_0006L; // reports success
+    private static final int AF_UNIX = 1;
+    private static final int AF_INET = 2;
 
     // These are sets of the flags LANDLOCK_ACCESS_* and LANDLOCK_SCOPE_*.
     private static final long READ_AND_EXECUTE = 0xd;
-    private static final long READ_AND_CHANGE = 0x61be;
+    private static final long READ_AND_CHANGE = 0x63be;
     private static final long APPLICABLE_TO_FILES = 0x4007;
-    private static final long CONNECT_TCP = 2;
+    private static final long BIND_AND_CONNECT = 3;
     private static final long SOCKETS_AND_SIGNALS = 3;
 
     /** Returns whether the kernel has Landlock, and this process may use it. */
@@ -81,7 +84,7 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
                 Sandbox.class.getName()));
         readable.forEach(path -> command.addAll(List.of("--read", path.toString())));
         writable.forEach(path -> command.addAll(List.of("--write", path.toString())));
-        port.ifPresent(number -> command.addAll(List.of("--connect", String.valueOf(number))));
+        ports.forEach(number -> command.addAll(List.of("--port", String.valueOf(number))));
         return command;
     }
 
@@ -101,14 +104,14 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
     public static void main(String[] arguments) {
         long version = version();
         long files = version >= 3 ? 0x7fff : 0x1fff;
-        long network = version >= 4 ? CONNECT_TCP : 0;
+        long network = version >= 4 ? BIND_AND_CONNECT : 0;
         long handled = struct(files, network, version >= 6 ? SOCKETS_AND_SIGNALS : 0);
         long rules = require("syscall", CREATE_RULESET, handled, 3 * Long.BYTES);
         int next = 0;
         while (arguments[next].startsWith("--")) {
             String option = arguments[next++];
             String value = arguments[next++];
-            if (!option.equals("--connect")) {
+            if (!option.equals("--port")) {
                 allow(rules, Path.of(value), files & (option.equals("--write") ? READ_AND_CHANGE : READ_AND_EXECUTE));
             } else if (network != 0) {
                 require("syscall", ADD_RULE, rules, PORT_RULE, struct(network, Long.parseLong(value)));
@@ -117,7 +120,8 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
         long[] words = Stream.of(arguments).skip(next).mapToLong(Sandbox::text).toArray();
         require("prctl", PR_SET_NO_NEW_PRIVS, 1);
         boolean arm = "aarch64".equals(System.getProperty("os.arch"));
-        for (long[] filter : List.of(socketFilter(arm), permissionFilter(arm))) {
+        boolean tcp = List.of(arguments).subList(0, next).contains("--port");
+        for (long[] filter : List.of(socketFilter(arm, tcp), permissionFilter(arm))) {
             require("prctl", PR_SET_SECCOMP, SECCOMP_MODE_FILTER, struct(filter.length, struct(filter)));
         }
         require("syscall", RESTRICT_SELF, rules);
@@ -133,7 +137,7 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
     }
 
     /** Returns a program in classic BPF over {@code struct seccomp_data}. */
-    private static long[] socketFilter(boolean arm) {
+    private static long[] socketFilter(boolean arm, boolean tcp) {
         return new long[] {
             load(4),
             skipIf(arm ? 0xc00000b7 : 0xc000003e),
@@ -147,11 +151,13 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
             REFUSE, // io_uring_setup
             skipUnless(arm ? 199 : 53),
             REFUSE, // socketpair
+            skipUnless(arm ? 203 : 42),
+            tcp ? ALLOW : REFUSE, // connect
             skipIf(arm ? 198 : 41),
             ALLOW, // all but socket
             load(16),
-            skipIf(2),
-            REFUSE, // all but AF_INET
+            skipIf(tcp ? AF_INET : AF_UNIX),
+            REFUSE, // all other families
             load(24),
             and(0xf),
             skipIf(1),
@@ -165,13 +171,16 @@ public record Sandbox(List<Path> readable, List<Path> writable, OptionalInt port
         };
     }
 
-    /** Refuses all variants of chmod and chown, and of setxattr and removexattr, which change access control lists. */
+    /**
+     * Ignores all variants of chmod and chown, and of setxattr and removexattr, which change access control lists.
+     * PostgreSQL would not start if the chmod of its socket were refused.
+     */
     private static long[] permissionFilter(boolean arm) {
         LongStream calls = arm
                 ? LongStream.of(52, 53, 452, 54, 55, 5, 6, 7, 463, 14, 15, 16, 466)
                 : LongStream.of(90, 91, 268, 452, 92, 93, 94, 260, 188, 189, 190, 463, 197, 198, 199, 466);
         LongStream.Builder program = LongStream.builder().add(load(0));
-        calls.forEach(call -> program.add(skipUnless(call)).add(REFUSE));
+        calls.forEach(call -> program.add(skipUnless(call)).add(IGNORE));
         return program.add(ALLOW).build().toArray();
     }
 

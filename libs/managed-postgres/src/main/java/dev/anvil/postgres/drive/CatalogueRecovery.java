@@ -24,9 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,9 +49,6 @@ import org.springframework.util.FileSystemUtils;
  * {@link Sandbox}, and only its rows reach the new catalogue.
  */
 public final class CatalogueRecovery implements AutoCloseable {
-    private static final Duration REPLAY_TIMEOUT = Duration.ofHours(24);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final String STARTING_UP = "57P03";
     private static final long MIN_FREE_BYTES = 64L << 20;
 
     /** The entries of a standby that hold data. Others could be included by the operator's configuration. */
@@ -261,8 +256,9 @@ public final class CatalogueRecovery implements AutoCloseable {
             throws IOException, InterruptedException {
         progress.accept("loading the rows of the newest copy into new databases");
         PostgresFolder rebuilt = new PostgresFolder(workspace.resolve("rebuilt"));
-        try (EmbeddedPostgres target = EmbeddedPostgres.start(rebuilt.root(), password, environment, _ -> {})) {
-            LocalServer source = start(copy, password);
+        try (EmbeddedPostgres target = EmbeddedPostgres.start(rebuilt.root(), password, environment, _ -> {});
+                IsolatedServer isolated = new IsolatedServer(copy)) {
+            LocalServer source = isolated.start(password);
             String databases = "select count(*) from pg_database";
             if (!source.query(databases).equals(new LocalServer(target.port(), password).query(databases))) {
                 throw new IOException("the copy has further databases, which would be lost");
@@ -271,8 +267,6 @@ public final class CatalogueRecovery implements AutoCloseable {
             return rebuilt;
         } catch (IOException | SQLException | CommandFailure e) {
             throw new CommandFailure("the rows cannot be loaded: " + FailureMessage.of(e) + ". " + IF_TRUSTED, e);
-        } finally {
-            var _ = copy.stop();
         }
     }
 
@@ -345,28 +339,26 @@ public final class CatalogueRecovery implements AutoCloseable {
             }
             copy(standby.data(), tools.folder().unfinished());
             tools.finishData();
-            PostgresConfigurationFiles.generate(tools.folder());
-            LocalServer server = start(tools, password);
-            long position = Long.parseLong(
-                    server.query("select pg_last_wal_replay_lsn() - '0/0'").orElseThrow());
-            OptionalLong lastUnreached = LogTail.lastRecordAfter(position, standby);
-            if (lastUnreached.isPresent()) {
-                progress.accept("the log of the copy on " + drive + " is damaged before its end");
+            try (IsolatedServer isolated = new IsolatedServer(tools)) {
+                LocalServer server = isolated.start(password);
+                long position = Long.parseLong(
+                        server.query("select pg_last_wal_replay_lsn() - '0/0'").orElseThrow());
+                OptionalLong lastUnreached = LogTail.lastRecordAfter(position, standby);
+                if (lastUnreached.isPresent()) {
+                    progress.accept("the log of the copy on " + drive + " is damaged before its end");
+                }
+                boolean intact = isIntact(server, drive);
+                return Optional.of(new Replayed(
+                        drive, name.get(), position, lastUnreached, intact, intact && isBehindDrives(server), tools));
             }
-            boolean intact = isIntact(server, drive);
-            return Optional.of(new Replayed(
-                    drive, name.get(), position, lastUnreached, intact, intact && isBehindDrives(server), tools));
         } catch (IOException | UncheckedIOException | SQLException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
             requireSpace(0);
             progress.accept("the copy on " + drive + " cannot be used: " + FailureMessage.of(e));
-            var _ = tools.stop();
             FileSystemUtils.deleteRecursively(tools.folder().root());
             return Optional.empty();
-        } finally {
-            var _ = tools.stop();
         }
     }
 
@@ -425,31 +417,6 @@ public final class CatalogueRecovery implements AutoCloseable {
         Files.writeString(target.resolve("recovery.signal"), "");
     }
 
-    /** Returns when the replay has ended. */
-    private static LocalServer start(PostgresTools tools, String password) throws IOException, InterruptedException {
-        LocalServer server = LocalServer.onFreePort(password);
-        DurableFile.write(tools.folder().settings(), EmbeddedPostgres.COMMON_SETTINGS);
-        tools.sandboxed(OptionalInt.empty())
-                .start(
-                        REPLAY_TIMEOUT,
-                        Stream.concat(
-                                        DriveServer.ownSettings(server).stream(),
-                                        Stream.of(
-                                                "hot_standby=off", "restore_command=false", "synchronous_commit=local"))
-                                .toArray(String[]::new));
-        while (true) {
-            try (Connection _ = server.connect("postgres")) {
-                return server;
-            } catch (SQLException e) {
-                if (!STARTING_UP.equals(e.getSQLState())) {
-                    throw new IOException(
-                            "its server does not start, see " + tools.folder().log(), e);
-                }
-                Thread.sleep(POLL_INTERVAL);
-            }
-        }
-    }
-
     private boolean isIntact(LocalServer server, Path drive) throws SQLException, InterruptedException {
         try {
             BaseBackup.verify(server, OptionalInt.empty());
@@ -465,12 +432,10 @@ public final class CatalogueRecovery implements AutoCloseable {
 
     /** The drives reveal only a loss of more than an epoch. After a shorter one, the sweep would delete its shards. */
     private static void haltDeletions(PostgresTools tools, String password) throws IOException, InterruptedException {
-        try {
-            haltDeletions(start(tools, password));
+        try (IsolatedServer isolated = new IsolatedServer(tools)) {
+            haltDeletions(isolated.start(password));
         } catch (SQLException e) {
             throw new IOException("cannot halt deletions in the recovered catalogue: " + FailureMessage.of(e), e);
-        } finally {
-            var _ = tools.stop();
         }
     }
 

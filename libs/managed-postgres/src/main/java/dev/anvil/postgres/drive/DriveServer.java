@@ -160,7 +160,10 @@ final class DriveServer {
             LOG.warn("A copy of the catalogue has no sandbox, because the kernel lacks Landlock: {}", folder.root());
         }
         Standby standby = new Standby(
-                tools.sandboxed(OptionalInt.of(primary.port())), this::writeSettings, upstream, ownSettings(server));
+                tools.sandboxed(List.of(server.port(), primary.port()), Optional.empty()),
+                this::writeSettings,
+                upstream,
+                ownSettings(server));
         process = Optional.of(standby.process());
         return standby;
     }
@@ -169,7 +172,6 @@ final class DriveServer {
     static List<String> ownSettings(LocalServer server) {
         return List.of(
                 "port=" + server.port(),
-                "listen_addresses=" + EmbeddedPostgres.LOCALHOST,
                 "shared_buffers=32MB",
                 "max_wal_size=256MB",
                 "min_wal_size=32MB",

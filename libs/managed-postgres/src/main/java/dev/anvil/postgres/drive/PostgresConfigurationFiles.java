@@ -21,7 +21,7 @@ final class PostgresConfigurationFiles {
     private static final Map<String, String> GENERATED = Map.of(
             "postgresql.conf", "include_if_exists = 'anvil.conf'\n",
             "postgresql.auto.conf", "",
-            "pg_hba.conf", EmbeddedPostgres.CLIENTS,
+            "pg_hba.conf", EmbeddedPostgres.CLIENTS + "local all,replication all scram-sha-256\n",
             "pg_ident.conf", "");
 
     private PostgresConfigurationFiles() {}

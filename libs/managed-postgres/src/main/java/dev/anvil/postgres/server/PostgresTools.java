@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -100,13 +99,14 @@ public final class PostgresTools {
      * Returns the tools for data from a drive, which can contain any code. If the kernel has a {@link Sandbox}, the
      * server can then change only its data and its log.
      *
-     * @param primaryPort empty if the server needs no connection
+     * @param ports those of the server and its primary; empty if it listens only in {@code sockets}
      */
-    public PostgresTools sandboxed(OptionalInt primaryPort) throws IOException {
+    public PostgresTools sandboxed(List<Integer> ports, Optional<Path> sockets) throws IOException {
         Sandbox limits = new Sandbox(
                 Stream.concat(SYSTEM_FILES.stream(), Stream.of(home)).toList(),
-                List.of(folder.data(), folder.log(), Path.of("/dev/null")),
-                primaryPort);
+                Stream.concat(Stream.of(folder.data(), folder.log(), Path.of("/dev/null")), sockets.stream())
+                        .toList(),
+                ports);
         return Sandbox.isAvailable()
                 ? new PostgresTools(
                         folder,

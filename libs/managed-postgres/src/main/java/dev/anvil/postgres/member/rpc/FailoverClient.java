@@ -13,7 +13,7 @@ import dev.anvil.failover.v1.RaftRequest;
 import dev.anvil.failover.v1.StatusMessage;
 import dev.anvil.failover.v1.TunnelMessage;
 import dev.anvil.postgres.DatabaseUrls;
-import dev.anvil.postgres.member.tunnel.Pipe;
+import dev.anvil.postgres.tunnel.Pipe;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ConnectivityState;

@@ -13,7 +13,7 @@ import dev.anvil.failover.v1.StatusMessage;
 import dev.anvil.failover.v1.TunnelMessage;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
-import dev.anvil.postgres.member.tunnel.Pipe;
+import dev.anvil.postgres.tunnel.Pipe;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;

@@ -2,7 +2,7 @@ package dev.anvil.postgres.member.rpc;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.anvil.failover.v1.TunnelMessage;
-import dev.anvil.postgres.member.tunnel.Pipe;
+import dev.anvil.postgres.tunnel.Pipe;
 import io.grpc.stub.CallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.anvil.postgres.member.tunnel;
+package dev.anvil.postgres.tunnel;
 
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.runtime.background.BackgroundTask;

@@ -1,5 +1,5 @@
 /** Forwards connections to PostgreSQL for as long as they are permitted. */
 @NullMarked
-package dev.anvil.postgres.member.tunnel;
+package dev.anvil.postgres.tunnel;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.anvil.postgres.member.tunnel;
+package dev.anvil.postgres.tunnel;
 
 import java.io.Closeable;
 import java.io.IOException;
