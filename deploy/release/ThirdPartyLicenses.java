@@ -23,7 +23,7 @@ import java.util.zip.ZipFile;
  */
 final class ThirdPartyLicenses {
     private static final Pattern LICENSE_FILE =
-            Pattern.compile("(meta-inf/)?([^/]*[-_.])?(license|licence|notice|copying)([-_.][^/]*)?");
+            Pattern.compile("(meta-inf/(license/)?)?([^/]*[-_.])?(license|licence|notice|copying)([-_.][^/]*)?");
 
     private ThirdPartyLicenses() {}
 
