@@ -51,12 +51,12 @@ services:
   postgres-global:
     <<: *postgres
     environment:
-      POSTGRES_USER: anvil
       POSTGRES_DB: anvil_global
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set it in cluster.env}
       POSTGRES_INITDB_ARGS: --encoding=UTF8
     volumes:
       - postgres-global:/var/lib/postgresql
+      - ./postgres.sql:/docker-entrypoint-initdb.d/anvil.sql:ro
     healthcheck:
       test: [CMD, pg_isready, -U, anvil, -d, anvil_global]
       interval: 2s
@@ -66,12 +66,12 @@ services:
   postgres-regional:
     <<: *postgres
     environment:
-      POSTGRES_USER: anvil
       POSTGRES_DB: anvil_regional
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set it in cluster.env}
       POSTGRES_INITDB_ARGS: --encoding=UTF8
     volumes:
       - postgres-regional:/var/lib/postgresql
+      - ./postgres.sql:/docker-entrypoint-initdb.d/anvil.sql:ro
     healthcheck:
       test: [CMD, pg_isready, -U, anvil, -d, anvil_regional]
       interval: 2s

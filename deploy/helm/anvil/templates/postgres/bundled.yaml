@@ -22,9 +22,13 @@ metadata:
   name: {{ $name }}
   labels: {{- include "anvil.labels" $c | nindent 4 }}
 data:
+  # Anvil's user cannot run programs or write files, and the superuser can sign in only inside the pod.
   databases.sql: |
-    create database anvil_global encoding 'UTF8' template template0;
-    create database anvil_regional encoding 'UTF8' template template0;
+    \getenv password POSTGRES_PASSWORD
+    create user anvil createdb in role pg_monitor password :'password';
+    alter user postgres password null;
+    create database anvil_global owner anvil encoding 'UTF8' template template0;
+    create database anvil_regional owner anvil encoding 'UTF8' template template0;
 ---
 apiVersion: v1
 kind: Service
@@ -76,7 +80,6 @@ spec:
           args: [-c, max_connections={{ mul 2 (int (include "anvil.databaseConnections" .)) }}]
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           env:
-            - { name: POSTGRES_USER, value: anvil }
             - { name: PGDATA, value: /var/lib/postgresql/data/pgdata }
             - name: POSTGRES_PASSWORD
               valueFrom:

@@ -450,9 +450,13 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
 data:
+  # Anvil's user cannot run programs or write files, and the superuser can sign in only inside the pod.
   databases.sql: |
-    create database anvil_global encoding 'UTF8' template template0;
-    create database anvil_regional encoding 'UTF8' template template0;
+    \getenv password POSTGRES_PASSWORD
+    create user anvil createdb in role pg_monitor password :'password';
+    alter user postgres password null;
+    create database anvil_global owner anvil encoding 'UTF8' template template0;
+    create database anvil_regional owner anvil encoding 'UTF8' template template0;
 ---
 # Source: anvil/templates/gateway/services.yaml
 apiVersion: v1
@@ -1253,7 +1257,6 @@ spec:
             capabilities:
               drop: [ALL]
           env:
-            - { name: POSTGRES_USER, value: anvil }
             - { name: PGDATA, value: /var/lib/postgresql/data/pgdata }
             - name: POSTGRES_PASSWORD
               valueFrom:

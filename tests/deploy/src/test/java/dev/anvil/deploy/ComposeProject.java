@@ -30,8 +30,8 @@ final class ComposeProject implements AutoCloseable {
                 folder.resolve(file),
                 text.replaceAll(
                         "image: (?:\\S+/)?(postgres|redis|haproxy|caddy):\\S+", "image: localhost/anvil-test/$1"));
-        for (String proxyFile : List.of("haproxy.cfg", "Caddyfile")) {
-            Files.copy(DeployFolder.root().resolve("compose").resolve(proxyFile), folder.resolve(proxyFile));
+        for (String mounted : List.of("haproxy.cfg", "Caddyfile", "postgres.sql")) {
+            Files.copy(DeployFolder.root().resolve("compose").resolve(mounted), folder.resolve(mounted));
         }
         this.command =
                 List.of("docker-compose", "-p", name, "-f", folder.resolve(file).toString());

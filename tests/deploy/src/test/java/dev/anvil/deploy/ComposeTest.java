@@ -34,7 +34,7 @@ class ComposeTest {
 
     /** The settings of third-party images. */
     private static final List<String> FOREIGN =
-            List.of("POSTGRES_USER", "POSTGRES_DB", "POSTGRES_PASSWORD", "POSTGRES_INITDB_ARGS", "XDG_CACHE_HOME");
+            List.of("POSTGRES_DB", "POSTGRES_PASSWORD", "POSTGRES_INITDB_ARGS", "XDG_CACHE_HOME");
 
     /** Returns the file with resolved anchors and merge keys, which Jackson does not support. */
     private static JsonNode compose(String file) {
@@ -137,6 +137,16 @@ class ComposeTest {
                 .containsEntry("ANVIL_CONSOLE_API_ENDPOINT", "http://admin-gateway:50051");
         assertThat(DeployFolder.read(DeployFolder.root().resolve("compose/haproxy.cfg")))
                 .doesNotContain("admin-gateway");
+    }
+
+    /** The image would make the user in POSTGRES_USER a superuser, which can run programs. */
+    @ParameterizedTest
+    @ValueSource(strings = {"postgres-global", "postgres-regional"})
+    void anvilIsNotTheSuperuserOfItsDatabases(String name) {
+        JsonNode service = compose("cluster.yml").path("services").path(name);
+
+        assertThat(environment(service)).doesNotContainKey("POSTGRES_USER");
+        assertThat(service.path("volumes").toString()).contains("./postgres.sql:/docker-entrypoint-initdb.d/");
     }
 
     /** Without the key, gateways refuse to encrypt objects and do not start with a shared cache. */
