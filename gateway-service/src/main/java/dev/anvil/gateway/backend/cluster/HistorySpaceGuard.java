@@ -43,6 +43,9 @@ public final class HistorySpaceGuard {
     /** Waiting writes keep their admission, so they must leave most places to reads and deletions. */
     private static final int MAX_WAITING = 16;
 
+    /** A full drive frees thinly spread garbage only until it has this much room. */
+    private static final long SEGMENT_BYTES = 64L << 20;
+
     /** The largest blob. */
     private static final long MAX_BYTES = 5L << 30;
 
@@ -134,7 +137,18 @@ public final class HistorySpaceGuard {
     private boolean isFreeing(long bytes, Forecast room) {
         long missing = bytes - room.soon();
         // Without any headroom, too few drives work, and no deletion would let the write succeed.
-        return room.headroom() > 0 && (missing <= 0 || drop(missing + room.headroom(), missing));
+        return room.headroom() > 0
+                && (missing <= 0 || drop(missing + room.headroom(), missing) || isCompacting(bytes, room));
+    }
+
+    /** Full drives slowly free the rest of the promised room, so 507 would come too early. */
+    private static boolean isCompacting(long bytes, Forecast room) {
+        Map<DriveId, Long> garbage = Room.freeBytes(
+                room.view(),
+                NodeState::mayAnswer,
+                drive -> drive.bytesUntilFull() - drive.space().usableBytes());
+        return bytes <= SEGMENT_BYTES
+                && bytes <= Room.forLargeObjects(room.drives(), garbage).objectBytes();
     }
 
     private boolean drop(long bytes, long minBytes) {

@@ -86,6 +86,14 @@ class HistorySpaceGuardTest {
         assertThat(guard.refusal(1, new IOException()).refusal()).isEqualTo(RefusalReason.LIMIT_EXCEEDED);
     }
 
+    @Test
+    void smallWritesAreRetriedWhileFullDrivesFreeTheirLastGarbage() {
+        use(node(NodeState.UP, 100, 0, 4));
+
+        assertThat(guard.refusal(1, new IOException()).refusal()).isEqualTo(RefusalReason.LIMIT_EXCEEDED);
+        assertThat(guard.refusal(GB, new IOException()).refusal()).isEqualTo(RefusalReason.STORAGE_FULL);
+    }
+
     private void use(NodeView... nodes) {
         view = ClusterView.of(1, false, List.of(nodes));
         placement.accept(view);

@@ -90,7 +90,7 @@ public record DriveView(
         return space.usableBytes() + Math.max(0, space.deadBytes() - usedBytes / LASTING_GARBAGE_DIVISOR);
     }
 
-    /** Includes the garbage that only a full drive frees, which is too slow for a write to wait for it. */
+    /** Includes the garbage that only a full drive frees, one segment at a time. */
     public long bytesUntilFull() {
         return space.usableBytes() + Math.max(0, space.deadBytes() - usedBytes / PERMANENT_GARBAGE_DIVISOR);
     }
