@@ -120,17 +120,17 @@ public final class Drive implements AutoCloseable {
         preparationStall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
         spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
         ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
-        List<String> names = directory.list();
-        spares.adopt(names, readErrors);
+        FolderListing listing = FolderListing.of(directory);
+        spares.adopt(listing.others(), readErrors);
         SegmentFiles files = new SegmentFiles(directory);
         log = new SegmentLog(directory, superblock.drive(), settings, random, spares, segments, files);
-        WipeCheckpoint wiped = new WipeCheckpoint(directory, names);
+        WipeCheckpoint wiped = new WipeCheckpoint(directory, listing.others());
         store = directory.openIndex(superblock.drive());
         index = new ShardIndex(store, segments, health);
         ShardIndexRecovery recovery = new ShardIndexRecovery(
                 directory, superblock.drive(), segments, index, quarantine, readErrors, wiped, progress);
         try {
-            warnings = recovery.run(names);
+            warnings = recovery.run(listing.segments());
             measureSpace();
         } catch (IOException | RuntimeException | Error e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.

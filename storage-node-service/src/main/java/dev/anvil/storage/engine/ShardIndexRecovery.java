@@ -75,13 +75,9 @@ final class ShardIndexRecovery {
     }
 
     /** Returns descriptions of the unreadable parts, for operators. */
-    List<String> run(List<String> names) throws IOException {
+    List<String> run(int[] segmentNumbers) throws IOException {
         index.load();
-        int[] files = names.stream()
-                .mapToInt(Segment::numberOf)
-                .filter(number -> number > 0)
-                .sorted()
-                .toArray();
+        int[] files = Arrays.stream(segmentNumbers).sorted().toArray();
         requireSameSegments(files);
         // The newest segment of the index may have further records.
         int first = Math.max(0, segments.all().size() - 1);

@@ -7,7 +7,6 @@ import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
-import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -53,13 +52,12 @@ public final class SuperblockStore {
 
     /** Returns empty if the folder does not contain a drive. */
     public Optional<Superblock> read() throws IOException {
-        List<String> names = directory.list();
-        Optional<Superblock> intact = highestIntact(versions(names));
+        FolderListing listing = FolderListing.of(directory);
+        Optional<Superblock> intact = highestIntact(versions(listing.others()));
         if (intact.isPresent()) {
             return intact;
         }
-        boolean hasSegments = names.stream().anyMatch(name -> Segment.numberOf(name) > 0);
-        if (hasSegments) {
+        if (listing.hasSegments()) {
             throw new DriveRefused(
                     "the folder contains segments: " + directory
                             + ", but no intact superblock: restore the superblock file, or move the folder away to start with an empty drive");
@@ -77,11 +75,11 @@ public final class SuperblockStore {
         if (unchanged.isPresent()) {
             return unchanged;
         }
-        List<String> names = directory.list();
-        if (names.stream().noneMatch(name -> Segment.numberOf(name) > 0 || name.startsWith(PREFIX))) {
+        FolderListing listing = FolderListing.of(directory);
+        if (!listing.hasSegments() && listing.others().stream().noneMatch(name -> name.startsWith(PREFIX))) {
             return Optional.empty();
         }
-        Optional<Superblock> intact = highestIntact(versions(names));
+        Optional<Superblock> intact = highestIntact(versions(listing.others()));
         if (intact.isEmpty()) {
             write(known);
         }
@@ -92,7 +90,8 @@ public final class SuperblockStore {
     public void write(Superblock superblock) throws IOException {
         boolean unchanged =
                 !lastWritten.isEmpty() && tryRead(lastWritten.getFirst()).isPresent();
-        List<Integer> older = unchanged ? lastWritten : versions(directory.list());
+        List<Integer> older =
+                unchanged ? lastWritten : versions(FolderListing.of(directory).others());
         lastWritten = List.of();
         int version = older.isEmpty() ? 1 : older.getFirst() + 1;
         for (int copy = 0; copy < COPIES; copy++) {
@@ -119,7 +118,7 @@ public final class SuperblockStore {
     /** Returns whether the device answers with errors. That is not known if the files are merely gone. */
     boolean areUnreadable() {
         try {
-            List<Integer> versions = versions(directory.list());
+            List<Integer> versions = versions(FolderListing.of(directory).others());
             return !versions.isEmpty() && versions.stream().noneMatch(this::isReadable);
         } catch (NoSuchFileException _) {
             return false;

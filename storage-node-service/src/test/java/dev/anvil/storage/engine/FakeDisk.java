@@ -26,6 +26,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -222,7 +223,11 @@ final class FakeDisk implements DriveDirectory {
     }
 
     @Override
-    public List<String> list() {
+    public void forEachName(Consumer<String> action) {
+        list().forEach(action);
+    }
+
+    List<String> list() {
         List<String> names = names();
         afterListing.run();
         return names;

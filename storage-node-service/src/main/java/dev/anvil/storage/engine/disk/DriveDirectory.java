@@ -3,11 +3,11 @@ package dev.anvil.storage.engine.disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.storage.engine.index.IndexStore;
 import java.io.IOException;
-import java.util.List;
+import java.util.function.Consumer;
 
 /** The folder that holds a drive's files. Created and deleted files are durable after {@link #syncDirectory()}. */
 public interface DriveDirectory {
-    List<String> list() throws IOException;
+    void forEachName(Consumer<String> action) throws IOException;
 
     DriveFile create(String name) throws IOException;
 

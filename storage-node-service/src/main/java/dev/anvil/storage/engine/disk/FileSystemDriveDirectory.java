@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,16 +77,16 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     }
 
     @Override
-    public List<String> list() throws IOException {
+    public void forEachName(Consumer<String> action) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return namesOf(files);
+            forEachName(files, action);
         }
     }
 
     /** A read error during the iteration is unchecked, but callers handle it like any other I/O error. */
-    static List<String> namesOf(Stream<Path> files) throws IOException {
+    static void forEachName(Stream<Path> files, Consumer<String> action) throws IOException {
         try {
-            return files.map(file -> file.getFileName().toString()).toList();
+            files.forEach(file -> action.accept(file.getFileName().toString()));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

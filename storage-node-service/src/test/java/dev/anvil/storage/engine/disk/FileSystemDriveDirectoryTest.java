@@ -167,7 +167,9 @@ class FileSystemDriveDirectoryTest {
         FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         assertThat(directory.allocate("allocated", 1L << 60)).isFalse();
-        assertThat(directory.list()).isEmpty();
+        List<String> names = new ArrayList<>();
+        directory.forEachName(names::add);
+        assertThat(names).isEmpty();
     }
 
     @Test
@@ -176,7 +178,8 @@ class FileSystemDriveDirectoryTest {
         Stream<Path> files = Stream.generate(() -> {
             throw new UncheckedIOException(error);
         });
-        assertThatThrownBy(() -> FileSystemDriveDirectory.namesOf(files)).isSameAs(error);
+        assertThatThrownBy(() -> FileSystemDriveDirectory.forEachName(files, _ -> {}))
+                .isSameAs(error);
     }
 
     private static long bytesReadFromDrives() throws IOException {
