@@ -221,7 +221,9 @@ record InstanceStatus(
                 .row("  used by", SpaceFormatter.use(use))
                 .row(
                         "  besides",
-                        new HumanReadableBytes(use.getIndexBytes()) + " indexes, " + new HumanReadableBytes(catalogue)
+                        new HumanReadableBytes(use.getIndexBytes()) + " indexes, "
+                                + new HumanReadableBytes(use.getPreparedBytes()) + " prepared for uploads, "
+                                + new HumanReadableBytes(catalogue)
                                 + " in each copy of the catalogue"
                                 + (use.hasLogBytes()
                                         ? ", " + new HumanReadableBytes(use.getLogBytes()) + " in its write-ahead log"

@@ -94,7 +94,8 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 open.disk()
                         .map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node()))
                         .orElse(DriveView.UNKNOWN_DISK),
-                new DriveView.Space(status.usableBytes(), status.garbageBytes(), status.indexBytes()),
+                new DriveView.Space(
+                        status.usableBytes(), status.garbageBytes(), status.indexBytes(), status.preparedBytes()),
                 new DriveView.Details(folder(open), open.device(), problem(status), open.replaced(), false));
     }
 

@@ -481,7 +481,7 @@ public final class Drive implements AutoCloseable {
                 totals.segmentBytes,
                 Math.max(0, totals.segmentBytes - totals.liveRecordBytes - (long) segmentCount * RecordHeader.SIZE),
                 store.bytes(),
-                spares.bytes(),
+                log.preparedBytes(),
                 settings.reserveBytes() / directory.driveCount(),
                 totals.deletionRecords,
                 segmentCount,

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param usedBytes bytes of all segments, including dead records
  * @param garbageBytes the part of the used bytes that dead records take
  * @param indexBytes the size of the index on the disk, which is not part of the used bytes
- * @param spareBytes bytes of files that are ready to become segments, which count as usable
+ * @param preparedBytes the empty bytes of spare files and of the active segment
  * @param reserveBytes this drive's part of the reserve
  * @param deletionRecords deletions that are kept because other segments still have records of their shards
  * @param usableBytes this drive's part of the free space above the reserve
@@ -30,7 +30,7 @@ public record DriveStatus(
         long usedBytes,
         long garbageBytes,
         long indexBytes,
-        long spareBytes,
+        long preparedBytes,
         long reserveBytes,
         long deletionRecords,
         int segments,

@@ -40,6 +40,7 @@ final class SegmentLog implements AutoCloseable {
     private @Nullable SharedFile activeFile;
     private boolean activeFileWasUsed;
     private SegmentFooter footer = new SegmentFooter();
+    private volatile long initialFileBytes;
     private long zeroedUpTo;
     private long smallBytes;
 
@@ -73,6 +74,12 @@ final class SegmentLog implements AutoCloseable {
     @Nullable
     Segment active() {
         return active;
+    }
+
+    /** Returns the empty bytes of spare files, including the one that became the active segment. Needs no lock. */
+    long preparedBytes() {
+        Segment current = active;
+        return spares.bytes() + (current == null ? 0 : Math.max(0, initialFileBytes - current.end()));
     }
 
     /** There must be an active segment. */
@@ -206,6 +213,7 @@ final class SegmentLog implements AutoCloseable {
         activeFileWasUsed = spare != null && spare.used();
         DriveFile file = spare != null ? spare.file() : directory.create(name);
         try {
+            initialFileBytes = file.size();
             if (spare == null) {
                 file.write(0, beginning);
                 file.sync();

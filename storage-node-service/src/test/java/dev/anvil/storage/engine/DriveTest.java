@@ -282,6 +282,22 @@ class DriveTest {
     }
 
     @Test
+    void statusAccountsForPreparedFiles() throws IOException {
+        fill(1);
+        drive.prepare();
+        assertThat(drive.status().preparedBytes()).isGreaterThanOrEqualTo(SETTINGS.segmentBytes());
+
+        for (int i = 0; i < 100 && !spares().isEmpty(); i++) {
+            sealed(5_000);
+        }
+
+        assertThat(spares()).isEmpty();
+        assertThat(drive.status().preparedBytes())
+                .as("the empty end of the file that has become a segment")
+                .isBetween(SETTINGS.segmentBytes() - 6_000, SETTINGS.segmentBytes());
+    }
+
+    @Test
     void drivesThatShareADiskKeepOneSpareFileEach() throws IOException {
         disk.driveCount(6);
         drive.delete(fill(4).stream().map(Shard::id).toList());

@@ -55,6 +55,7 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
         long garbage = sum(view, drive -> drive.bytesUntilFull() - drive.space().usableBytes());
         return space.setGarbageBytes(Math.max(0, used - shardBytes(space)))
                 .setIndexBytes(sum(view, drive -> drive.space().indexBytes()))
+                .setPreparedBytes(sum(view, drive -> drive.space().preparedBytes()))
                 .setRoomBytes(room.objectBytes())
                 .setWeakRoomBytes(room.objectBytes() - room.protectedBytes())
                 .setUnusableBytes(Math.max(0, room.unusableBytes() - garbage))

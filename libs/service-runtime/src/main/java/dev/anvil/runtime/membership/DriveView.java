@@ -31,10 +31,11 @@ public record DriveView(
      * @param usableBytes this drive's part of the free space above the reserve
      * @param deadBytes the part of the used bytes that compaction can free
      * @param indexBytes the size of the drive's index, which is not part of the used bytes
+     * @param preparedBytes what files occupy in advance for new shards, which is not part of them either
      */
-    public record Space(long usableBytes, long deadBytes, long indexBytes) {
+    public record Space(long usableBytes, long deadBytes, long indexBytes, long preparedBytes) {
         public Space(long usableBytes, long deadBytes) {
-            this(usableBytes, deadBytes, 0);
+            this(usableBytes, deadBytes, 0, 0);
         }
     }
 

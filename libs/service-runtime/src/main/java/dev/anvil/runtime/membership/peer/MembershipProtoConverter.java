@@ -113,6 +113,7 @@ public final class MembershipProtoConverter {
                 .setDiskId(drive.diskId())
                 .setUsableBytes(drive.space().usableBytes())
                 .setIndexBytes(drive.space().indexBytes())
+                .setPreparedBytes(drive.space().preparedBytes())
                 .setDeadBytes(drive.space().deadBytes())
                 .setFolder(drive.details().folder())
                 .setDevice(drive.details().device())
@@ -131,7 +132,8 @@ public final class MembershipProtoConverter {
                 drive.getWritable(),
                 drive.getReadable(),
                 drive.getDiskId(),
-                new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes(), drive.getIndexBytes()),
+                new DriveView.Space(
+                        drive.getUsableBytes(), drive.getDeadBytes(), drive.getIndexBytes(), drive.getPreparedBytes()),
                 new DriveView.Details(
                         drive.getFolder(),
                         drive.getDevice(),
