@@ -597,7 +597,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Failover current = failover;
         String id = current.self().id();
         boolean isPrimary = current.roster().hasFailover() && current.roster().isPrimary(id);
-        outageAfterStop(current).ifPresent(reason -> LOG.warn("{}: {}", DataFolder.OUTAGE_WARNING, reason));
+        outageAfterStop().ifPresent(reason -> LOG.warn("{}: {}", DataFolder.OUTAGE_WARNING, reason));
         current.prepareStop();
         hurry();
         if (isPrimary) {
@@ -610,7 +610,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     /** Returns why the other nodes cannot serve without this one. It asks no other node, so it delays no stop. */
-    private Optional<String> outageAfterStop(Failover current) {
+    Optional<String> outageAfterStop() {
+        Failover current = failover;
         Roster roster = current.roster();
         String id = current.self().id();
         if (!roster.isMember(id)) {

@@ -175,6 +175,10 @@ class CatalogueNodeIT {
         TestNode primary = primary();
         List<TestNode> standbys =
                 nodes.stream().filter(node -> !node.equals(primary)).toList();
+        // A standby learns only with the next status of the primary that the other one has caught up.
+        CatalogueNode standby = standbys.getFirst().node();
+        standby.completeStart();
+        await().atMost(LIMIT).until(() -> standby.outageAfterStop().isEmpty());
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         Logger logger = (Logger) LoggerFactory.getLogger(CatalogueNode.class);
         log.start();
