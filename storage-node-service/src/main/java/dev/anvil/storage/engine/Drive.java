@@ -120,7 +120,7 @@ public final class Drive implements AutoCloseable {
         preparationStall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
         spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
         ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
-        FolderListing listing = FolderListing.of(directory);
+        DriveListing listing = DriveListing.of(directory);
         spares.adopt(listing.others(), readErrors);
         SegmentFiles files = new SegmentFiles(directory);
         log = new SegmentLog(directory, superblock.drive(), settings, random, spares, segments, files);

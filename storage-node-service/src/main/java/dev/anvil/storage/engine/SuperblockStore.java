@@ -52,7 +52,7 @@ public final class SuperblockStore {
 
     /** Returns empty if the folder does not contain a drive. */
     public Optional<Superblock> read() throws IOException {
-        FolderListing listing = FolderListing.of(directory);
+        DriveListing listing = DriveListing.of(directory);
         Optional<Superblock> intact = highestIntact(versions(listing.others()));
         if (intact.isPresent()) {
             return intact;
@@ -75,7 +75,7 @@ public final class SuperblockStore {
         if (unchanged.isPresent()) {
             return unchanged;
         }
-        FolderListing listing = FolderListing.of(directory);
+        DriveListing listing = DriveListing.of(directory);
         if (!listing.hasSegments() && listing.others().stream().noneMatch(name -> name.startsWith(PREFIX))) {
             return Optional.empty();
         }
@@ -91,7 +91,7 @@ public final class SuperblockStore {
         boolean unchanged =
                 !lastWritten.isEmpty() && tryRead(lastWritten.getFirst()).isPresent();
         List<Integer> older =
-                unchanged ? lastWritten : versions(FolderListing.of(directory).others());
+                unchanged ? lastWritten : versions(DriveListing.of(directory).others());
         lastWritten = List.of();
         int version = older.isEmpty() ? 1 : older.getFirst() + 1;
         for (int copy = 0; copy < COPIES; copy++) {
@@ -118,7 +118,7 @@ public final class SuperblockStore {
     /** Returns whether the device answers with errors. That is not known if the files are merely gone. */
     boolean areUnreadable() {
         try {
-            List<Integer> versions = versions(FolderListing.of(directory).others());
+            List<Integer> versions = versions(DriveListing.of(directory).others());
             return !versions.isEmpty() && versions.stream().noneMatch(this::isReadable);
         } catch (NoSuchFileException _) {
             return false;

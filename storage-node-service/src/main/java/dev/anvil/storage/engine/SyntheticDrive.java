@@ -69,7 +69,7 @@ public final class SyntheticDrive {
 
     /** Adds sparse segments that have only a header and a footer, and discards the index. */
     public void fill(long shards) throws IOException {
-        int number = Arrays.stream(FolderListing.of(directory).segments()).reduce(0, Math::max);
+        int number = Arrays.stream(DriveListing.of(directory).segments()).reduce(0, Math::max);
         for (long left = shards; left > 0; left -= HOLLOW_SHARDS_PER_SEGMENT) {
             now = now.plusMillis(1);
             writeHollowSegment(++number, Math.min(left, HOLLOW_SHARDS_PER_SEGMENT));

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
  * @param others the names of all other files
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-record FolderListing(int[] segments, List<String> others) {
-    static FolderListing of(DriveDirectory directory) throws IOException {
+record DriveListing(int[] segments, List<String> others) {
+    static DriveListing of(DriveDirectory directory) throws IOException {
         IntStream.Builder segments = IntStream.builder();
         List<String> others = new ArrayList<>();
         directory.forEachName(name -> {
@@ -27,7 +27,7 @@ record FolderListing(int[] segments, List<String> others) {
                 others.add(name);
             }
         });
-        return new FolderListing(segments.build().toArray(), others);
+        return new DriveListing(segments.build().toArray(), others);
     }
 
     boolean hasSegments() {
