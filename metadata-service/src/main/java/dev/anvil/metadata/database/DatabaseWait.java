@@ -99,7 +99,7 @@ final class DatabaseWait {
     }
 
     /** The first line of the root cause's message. */
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();

@@ -4,6 +4,7 @@ import dev.anvil.admin.v1.Region;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.MessageColumns;
+import dev.anvil.metadata.database.StartupQuery;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -28,7 +29,7 @@ public final class RegionStore {
     RegionStore(@Global JdbcClient jdbc, InstantSource clock, RegionName ownRegion) {
         this.jdbc = jdbc;
         this.clock = clock;
-        register(ownRegion);
+        StartupQuery.run(() -> register(ownRegion));
     }
 
     /**

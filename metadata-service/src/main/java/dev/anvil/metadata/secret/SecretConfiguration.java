@@ -2,6 +2,7 @@ package dev.anvil.metadata.secret;
 
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.Regional;
+import dev.anvil.metadata.database.StartupQuery;
 import dev.anvil.runtime.credential.LiveSecrets;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
@@ -19,7 +20,7 @@ class SecretConfiguration {
             SecretSettings settings, ObjectProvider<LiveSecrets> secrets, Optional<EncryptionKeyCheck> check) {
         SecretEncryptor encryptor = settings.encryptor();
         secrets.ifAvailable(live -> live.watchEncryptionKeys(encryptor::set));
-        check.ifPresent(global -> global.verify(encryptor));
+        check.ifPresent(global -> StartupQuery.run(() -> global.verify(encryptor)));
         return encryptor;
     }
 
@@ -32,6 +33,6 @@ class SecretConfiguration {
     @Bean
     @ConditionalOnRegionalDatabase
     DigestCipher digestCipher(DigestKey key) {
-        return key.openCipher();
+        return StartupQuery.get(key::openCipher);
     }
 }
