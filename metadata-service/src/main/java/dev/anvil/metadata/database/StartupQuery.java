@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 public final class StartupQuery {
     private StartupQuery() {}
 
-    public static <T> T get(Supplier<T> query) {
-        return new StartupWaitLog("PostgreSQL", InstantSource.system())
+    public static <T> T get(InstantSource clock, Supplier<T> query) {
+        return new StartupWaitLog("PostgreSQL", clock)
                 .await(query, DatabaseOutageClassifier::caused, DatabaseWait::reason);
     }
 
-    public static void run(Runnable query) {
-        boolean _ = get(() -> {
+    public static void run(InstantSource clock, Runnable query) {
+        boolean _ = get(clock, () -> {
             query.run();
             return true;
         });

@@ -29,7 +29,7 @@ public final class RegionStore {
     RegionStore(@Global JdbcClient jdbc, InstantSource clock, RegionName ownRegion) {
         this.jdbc = jdbc;
         this.clock = clock;
-        StartupQuery.run(() -> register(ownRegion));
+        StartupQuery.run(clock, () -> register(ownRegion));
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.Regional;
 import dev.anvil.metadata.database.StartupQuery;
 import dev.anvil.runtime.credential.LiveSecrets;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -17,10 +18,13 @@ class SecretConfiguration {
     /** Verifies the key before the bean is available to others. */
     @Bean
     SecretEncryptor secretEncryptor(
-            SecretSettings settings, ObjectProvider<LiveSecrets> secrets, Optional<EncryptionKeyCheck> check) {
+            SecretSettings settings,
+            ObjectProvider<LiveSecrets> secrets,
+            Optional<EncryptionKeyCheck> check,
+            InstantSource clock) {
         SecretEncryptor encryptor = settings.encryptor();
         secrets.ifAvailable(live -> live.watchEncryptionKeys(encryptor::set));
-        check.ifPresent(global -> StartupQuery.run(() -> global.verify(encryptor)));
+        check.ifPresent(global -> StartupQuery.run(clock, () -> global.verify(encryptor)));
         return encryptor;
     }
 
@@ -32,7 +36,7 @@ class SecretConfiguration {
 
     @Bean
     @ConditionalOnRegionalDatabase
-    DigestCipher digestCipher(DigestKey key) {
-        return StartupQuery.get(key::openCipher);
+    DigestCipher digestCipher(DigestKey key, InstantSource clock) {
+        return StartupQuery.get(clock, key::openCipher);
     }
 }

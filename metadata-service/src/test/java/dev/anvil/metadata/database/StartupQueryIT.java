@@ -3,6 +3,7 @@ package dev.anvil.metadata.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ class StartupQueryIT {
     private String resultOfAttempts(String... statements) {
         Iterator<String> attempts = List.of(statements).iterator();
         return StartupQuery.get(
+                InstantSource.system(),
                 () -> jdbc.sql(attempts.next()).query(String.class).single());
     }
 }
