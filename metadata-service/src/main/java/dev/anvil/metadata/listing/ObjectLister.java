@@ -60,7 +60,7 @@ public final class ObjectLister {
                                 query.limit() + 1)
                         .query(byte[].class)
                         .optional())
-                .map(packed -> PackedListingParser.replaceTags(packed, tag -> digests.decryptTag(tag)));
+                .map(packed -> digests.decryptTags(packed, PackedListingParser.tagPositions(packed)));
     }
 
     public ObjectPage objects(ListQuery query) {

@@ -3,6 +3,7 @@ package dev.anvil.metadata.secret;
 
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -55,6 +56,23 @@ public final class DigestCipher {
     @Contract("!null -> !null")
     public @Nullable String decryptTag(@Nullable String stored) {
         return stored == null ? null : applyToTag(decryption, stored);
+    }
+
+    /** Decrypts the entity tags that begin at these positions, in place. One call for each would slow down listings. */
+    public byte[] decryptTags(byte[] text, int[] positions) {
+        byte[] blocks = new byte[positions.length * BLOCK_BYTES];
+        for (int tag = 0; tag < positions.length; tag++) {
+            for (int i = 0; i < BLOCK_BYTES; i++) {
+                int digit = positions[tag] + 2 * i;
+                blocks[tag * BLOCK_BYTES + i] =
+                        (byte) ((HexFormat.fromHexDigit(text[digit]) << 4) | HexFormat.fromHexDigit(text[digit + 1]));
+            }
+        }
+        byte[] digits = HexFormat.of().formatHex(apply(decryption, blocks)).getBytes(StandardCharsets.ISO_8859_1);
+        for (int tag = 0; tag < positions.length; tag++) {
+            System.arraycopy(digits, tag * 2 * BLOCK_BYTES, text, positions[tag], 2 * BLOCK_BYTES);
+        }
+        return text;
     }
 
     private static String applyToTag(Cipher cipher, String tag) {

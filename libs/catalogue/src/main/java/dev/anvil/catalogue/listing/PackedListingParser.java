@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Reads the result of the SQL function {@code pack_objects}, which reaches the gateway unparsed. Each object is its
@@ -54,8 +54,9 @@ public final class PackedListingParser {
         return new ObjectPage(entries, more, more ? continuationAfter(parser.lastKey) : "");
     }
 
-    /** Replaces each entity tag by one of the same length, in place. */
-    public static byte[] replaceTags(byte[] packed, UnaryOperator<String> replacement) {
+    /** Returns the positions at which the entity tags begin. */
+    public static int[] tagPositions(byte[] packed) {
+        IntStream.Builder positions = IntStream.builder();
         PackedListingParser parser = new PackedListingParser(packed);
         ByteBuffer buffer = parser.buffer;
         while (buffer.hasRemaining()) {
@@ -63,11 +64,11 @@ public final class PackedListingParser {
             if (size >= 0) {
                 int start = buffer.position() + Long.BYTES;
                 buffer.position(start);
-                buffer.put(start, replacement.apply(parser.text(1)).getBytes(StandardCharsets.UTF_8));
+                positions.add(start);
             }
-            String _ = parser.text(0);
+            int _ = parser.skipPast(0);
         }
-        return packed;
+        return positions.build().toArray();
     }
 
     /** Has the same result as the SQL function {@code continuation_after}. */
@@ -122,11 +123,17 @@ public final class PackedListingParser {
 
     private String text(int terminator) {
         int start = buffer.position();
-        int end = start;
+        int end = skipPast(terminator);
+        return end == start ? "" : new String(bytes, start, end - start, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the position of the terminator. */
+    private int skipPast(int terminator) {
+        int end = buffer.position();
         while (bytes[end] != terminator) {
             end++;
         }
         buffer.position(end + 1);
-        return end == start ? "" : new String(bytes, start, end - start, StandardCharsets.UTF_8);
+        return end;
     }
 }
