@@ -14,6 +14,8 @@ import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -41,6 +43,9 @@ public final class HistoryQuotaEnforcer {
     private final GlobalUsageReader usage;
     private final RegionalUsageStore localUsage;
     private final RegionName region;
+
+    /** Two threads that see the same excess would delete it twice. */
+    private final Lock dropping = new ReentrantLock(true);
 
     HistoryQuotaEnforcer(
             HistoryExpiry expiry,
@@ -121,7 +126,12 @@ public final class HistoryQuotaEnforcer {
         LoopDeadline round = LoopDeadline.of(time);
         long freed = 0;
         for (ReportedUsageRows.LimitedBucket bucket : reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND)) {
-            freed += expiry.dropWhile(bucket.id(), () -> hasTooMuchHistory(bucket));
+            dropping.lock();
+            try {
+                freed += expiry.dropWhile(bucket.id(), () -> hasTooMuchHistory(bucket));
+            } finally {
+                dropping.unlock();
+            }
             if (round.isReached()) {
                 break;
             }

@@ -44,6 +44,8 @@ import dev.anvil.model.Quota;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Branches and deleted buckets, which concern both databases. */
@@ -153,7 +155,12 @@ class BucketHistoryIT {
         usage.aggregate();
         service.bean(ReportedUsageRows.class).report(usage);
 
-        service.bean(HistoryQuotaEnforcer.class).enforce();
+        // The background task and writes that need space can do this at the same time.
+        HistoryQuotaEnforcer enforcer = service.bean(HistoryQuotaEnforcer.class);
+        Stream.generate(() -> CompletableFuture.runAsync(enforcer::enforce, Thread::startVirtualThread))
+                .limit(4)
+                .toList()
+                .forEach(CompletableFuture::join);
 
         assertThat(history.getHistory(GetHistoryRequest.newBuilder()
                                 .setBucket(name)
