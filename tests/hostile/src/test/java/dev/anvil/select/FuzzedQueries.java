@@ -25,7 +25,39 @@ public final class FuzzedQueries {
                 : new InputFormat.Csv(CsvFormat.DEFAULT, InputFormat.HeaderInfo.USE, '#', true);
         ResultFormat result = new ResultFormat.Json("\n");
         SelectRequest request = new SelectRequest(expression, false, Compression.NONE, format, result, null);
-        new SelectExecution(request, Query.parse(expression, Instant.EPOCH), OutputStream.nullOutputStream())
-                .run(new ByteArrayInputStream(input, start, input.length - start));
+        LeavingClient client = new LeavingClient();
+        try {
+            new SelectExecution(request, Query.parse(expression, Instant.EPOCH), client)
+                    .run(new ByteArrayInputStream(input, start, input.length - start));
+        } catch (IOException e) {
+            if (!client.hasLeft()) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * A correct result can be far longer than the object, because each record repeats the names of its columns. A
+     * client pays for that by reading it, as for a download. This one leaves after 1 MiB, which must end the work.
+     */
+    private static final class LeavingClient extends OutputStream {
+        private long received;
+
+        boolean hasLeft() {
+            return received > 1 << 20;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value});
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            received += length;
+            if (hasLeft()) {
+                throw new IOException("the client has closed the connection");
+            }
+        }
     }
 }
