@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** An instance of Anvil, which was running before or is started for the comparison. */
 final class AnvilProcess implements StoreProcess {
+    static final String STANDBY_PID_FILE = "catalogue/data/postmaster.pid";
+
     private static final int STANDBYS = 3;
     private static final Duration STANDBY_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(20);
@@ -49,8 +51,9 @@ final class AnvilProcess implements StoreProcess {
         this.folder = folder;
         this.command = command;
         Map<String, String> variables = InstanceEnvFileReader.of(folder);
+        URI endpoint = URI.create(variables.getOrDefault("ANVIL_S3_ENDPOINT", ""));
         this.target = new S3BenchmarkCommand.Target(
-                URI.create(variables.getOrDefault("ANVIL_S3_ENDPOINT", "")),
+                command.isEmpty() ? endpoint : URI.create(endpoint.getScheme() + "://127.0.0.1:" + endpoint.getPort()),
                 CompareStoresCommand.BUCKET,
                 variables.getOrDefault("AWS_ACCESS_KEY_ID", ""),
                 variables.getOrDefault("AWS_SECRET_ACCESS_KEY", ""),
@@ -91,7 +94,8 @@ final class AnvilProcess implements StoreProcess {
     }
 
     /** Joins three nodes as an operator does. The first node of the result has the primary of the catalogue. */
-    static StoreCluster startCluster(String command, Path folder) throws IOException, InterruptedException {
+    static StoreCluster startCluster(String command, Path folder, Map<String, String> settings)
+            throws IOException, InterruptedException {
         List<AnvilProcess> nodes = new ArrayList<>();
         Path first = Files.createDirectory(folder).resolve("node0");
         for (int node = 0; node < StoreCluster.NODES; node++) {
@@ -107,7 +111,7 @@ final class AnvilProcess implements StoreProcess {
                     "--cluster=/ip4/127.0.0.1/udp/" + port + "/quic-v1",
                     "--management=127.0.0.1:0",
                     "--console=off"));
-            run(Map.of(), start.toArray(String[]::new));
+            run(settings, start.toArray(String[]::new));
             nodes.add(new AnvilProcess(data, command));
         }
         Collections.rotate(nodes, FIRST_NODE_PORT - awaitPrimaryPort(first.resolve("anvil.log")));
@@ -185,6 +189,18 @@ final class AnvilProcess implements StoreProcess {
         down(command, folder);
     }
 
+    /** An instance that was running before may have other users, so it is never paused. */
+    @Override
+    public void setPaused(boolean paused) throws IOException, InterruptedException {
+        if (!command.isEmpty()) {
+            StoreProcess.super.setPaused(paused);
+        }
+    }
+
+    void addDrive(Path drive) throws IOException, InterruptedException {
+        run(Map.of(), command, "admin", "drives", "add", drive.toString(), "--data", folder.toString());
+    }
+
     /** Returns the sum of all time series of a metric. */
     double metric(String name) throws IOException {
         URI metrics = URI.create(InstanceEnvFileReader.of(folder).get("ANVIL_MANAGEMENT")
@@ -226,7 +242,7 @@ final class AnvilProcess implements StoreProcess {
         List<Path> pidFiles = Stream.concat(
                         Stream.of("anvil.supervisor", "anvil.pid", "postgres/data/postmaster.pid")
                                 .map(folder::resolve),
-                        separateDrives.stream().map(drive -> drive.resolve("catalogue/data/postmaster.pid")))
+                        separateDrives.stream().map(drive -> drive.resolve(STANDBY_PID_FILE)))
                 .toList();
         for (Path file : pidFiles) {
             try {

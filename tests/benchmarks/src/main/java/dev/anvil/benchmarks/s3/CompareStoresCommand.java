@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +39,14 @@ import picocli.CommandLine.Spec;
             "  anvil bench compare --quick --chart comparison.svg",
             "  anvil bench compare --part steady --steady-state 30m --rivals weed",
             "  anvil bench compare --part load --disks /mnt/d{1..6}",
-            "  anvil bench compare --cluster --workload put,get"
+            "  anvil bench compare --part disks,clients --rivals minio",
+            "  anvil bench compare --cluster --workload put,get --delay 20"
         })
 public final class CompareStoresCommand implements Callable<Integer> {
     static final String BUCKET = "anvil-bench";
 
     private static final Duration NODE_LOSS_TIME = Duration.ofSeconds(30);
+    private static final Duration CLIENT_TIME = Duration.ofSeconds(16);
     private static final Duration IDLE_TIME = Duration.ofSeconds(60);
     private static final Duration QUICK_IDLE_TIME = Duration.ofSeconds(30);
     private static final LoadComparison.Plan FULL =
@@ -58,11 +61,19 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private enum Part {
         start,
         load,
-        steady
+        steady,
+        disks,
+        clients
+    }
+
+    /** Measures a store that it starts itself. */
+    private interface Measurement {
+        void run(String store) throws IOException, InterruptedException;
     }
 
     private final String path;
     private final String anvil;
+    private final Path proc;
     private final ComparisonChart chart = new ComparisonChart();
     private boolean complete = true;
 
@@ -80,13 +91,13 @@ public final class CompareStoresCommand implements Callable<Integer> {
     @Option(
             names = "--quick",
             description = "Take about five minutes with three rivals: one short round of the main workloads, without"
-                    + " a warm-up or the steady state.")
+                    + " a warm-up, the steady state, the loss of a node or the largest numbers of clients.")
     private boolean quick;
 
     @Option(
             names = "--part",
             split = ",",
-            description = "Of ${COMPLETION-CANDIDATES}. Default: all; with --data or --cluster, only load.")
+            description = "Of ${COMPLETION-CANDIDATES}. Default: the first three; with --data or --cluster, only load.")
     private List<Part> parts = new ArrayList<>();
 
     @Option(names = "--rivals", split = ",", description = "Of minio, weed, rustfs, garage. Default: all on the PATH.")
@@ -98,7 +109,10 @@ public final class CompareStoresCommand implements Callable<Integer> {
     @Option(names = "--rounds", description = "How often starts and workloads are measured. Default: 3.")
     private @Nullable Integer rounds;
 
-    @Option(names = "--duration", converter = DurationConverter.class, description = "Of each workload. Default: 5s.")
+    @Option(
+            names = "--duration",
+            converter = DurationConverter.class,
+            description = "Of each workload. Default: 5s, and 16s for idle or slow clients.")
     private @Nullable Duration duration;
 
     @Option(
@@ -121,7 +135,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
             arity = "1..*",
             split = ",",
             description = "Six folders on separate disks, for the drives of all stores. Anvil then keeps three standbys"
-                    + " of its catalogue, as it does in production.")
+                    + " of its catalogue, as it does in production. Without them, the part disks uses a model."
+                    + " That part needs root.")
     private List<Path> disks = new ArrayList<>();
 
     @Option(names = "--chart", paramLabel = "FILE", description = "Also draw rates, starts and memory as an SVG image.")
@@ -131,18 +146,47 @@ public final class CompareStoresCommand implements Callable<Integer> {
             names = "--cluster",
             description =
                     "Compare three nodes of Anvil, MinIO and Garage, with two drives each: first healthy, then with one"
-                            + " node killed. The nodes of Anvil and MinIO listen on all interfaces.")
+                            + " node killed. As root, the nodes get a network of their own; otherwise other"
+                            + " machines can reach them.")
     private boolean cluster;
 
+    @Option(
+            names = "--delay",
+            paramLabel = "MS",
+            description = "Milliseconds that a round trip between two nodes of --cluster takes.")
+    private int delayMillis;
+
+    @Option(
+            names = "--tls",
+            description = "Use HTTPS, with which MinIO also encrypts between its nodes. Omits the other rivals.")
+    private boolean tls;
+
+    @Option(
+            names = "--rows",
+            split = ",",
+            description = "For the part disks, of ${COMPLETION-CANDIDATES}. Default: all.")
+    private Set<DiskComparison.Rows> diskRows = EnumSet.allOf(DiskComparison.Rows.class);
+
+    @Option(
+            names = "--slowdown",
+            paramLabel = "FACTOR",
+            description = "Slow the modelled disks down and multiply the rates, if the processors cannot drive them.")
+    private int slowdown = 1;
+
     public CompareStoresCommand() {
-        this(System.getenv().getOrDefault("PATH", ""), System.getenv().getOrDefault("ANVIL_COMMAND", "anvil"));
+        this(
+                System.getenv().getOrDefault("PATH", ""),
+                System.getenv().getOrDefault("ANVIL_COMMAND", "anvil"),
+                Path.of("/proc"));
     }
 
     /**
      * @param path the folders in which the programs of the other stores are searched
      * @param anvil the command {@code anvil}
+     * @param proc the folder that shows the load of the machine
      */
-    CompareStoresCommand(String path, String anvil) {
+    CompareStoresCommand(String path, String anvil, Path proc) {
+        this.proc = proc;
         this.path = path;
         this.anvil = anvil;
     }
@@ -172,15 +216,36 @@ public final class CompareStoresCommand implements Callable<Integer> {
             instances.forEach(instance -> names.add(instance.getFileName().toString()));
             if (instances.isEmpty()) {
                 names.add(StoreLauncher.ANVIL);
+            }
+            if (includes(Part.start) || cluster) {
                 printProgress("preparing Anvil");
                 launcher.prepareAnvil();
             }
+            if (cluster) {
+                launcher.useClusterNetwork(Duration.ofMillis(delayMillis));
+            }
+            if (tls) {
+                launcher.useTls();
+            }
             names.addAll(launcher.rivals());
-            if (includes(Part.start) || includes(Part.load)) {
+            if (cluster) {
+                compareClusters(launcher, names);
+            } else if (includes(Part.start) || includes(Part.load)) {
                 compare(launcher, names);
             }
             if (includes(Part.steady)) {
-                compareSteadyStates(launcher, names);
+                SteadyState steady = new SteadyState(names, steadyLength, proc, this::printProgress);
+                oneAtATime(
+                        launcher,
+                        names,
+                        name -> print(steady.measure(launcher, name).markdown()));
+                print(steady.markdown());
+            }
+            if (includes(Part.disks)) {
+                compareDisks(launcher, names);
+            }
+            if (includes(Part.clients)) {
+                compareClients(launcher, names);
             }
         } finally {
             launcher.close(this::printProgress);
@@ -193,8 +258,15 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private void checkOptions() {
         require(!cluster || instances.isEmpty(), "--cluster kills a node, so it starts its own: omit --data");
         require(
-                startsSingleNodes() || (disks.isEmpty() && !includes(Part.start) && !includes(Part.steady)),
-                "--disks and the parts start and steady need new, single nodes: omit --data and --cluster");
+                startsSingleNodes() || (disks.isEmpty() && parts.stream().allMatch(Part.load::equals)),
+                "--disks and all parts but load need new, single nodes: omit --data and --cluster");
+        require(
+                delayMillis == 0 || (delayMillis > 0 && cluster),
+                "--delay takes a positive number, and needs --cluster");
+        require(!tls || instances.isEmpty(), "--tls starts its own instance: omit --data");
+        require(
+                slowdown == 1 || (slowdown > 1 && disks.isEmpty()),
+                "--slowdown takes a positive number, and applies only to the model: omit --disks");
         require(
                 disks.isEmpty()
                         || (disks.size() == StoreProcess.DRIVES
@@ -217,6 +289,9 @@ public final class CompareStoresCommand implements Callable<Integer> {
     }
 
     private List<String> knownRivals() {
+        if (tls) {
+            return List.of("minio");
+        }
         return cluster ? RivalStoreProcess.CLUSTER_PROGRAMS : RivalStoreProcess.PROGRAMS;
     }
 
@@ -232,6 +307,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             case start -> startsSingleNodes();
             case load -> true;
             case steady -> startsSingleNodes() && !quick;
+            case disks, clients -> false;
         };
     }
 
@@ -248,25 +324,25 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private void compare(StoreLauncher launcher, List<String> names) throws IOException, InterruptedException {
         ResultTable costs = new ResultTable("Start and memory", names);
         StartTimer timer = new StartTimer(launcher, costs);
-        Duration idleTime = quick ? QUICK_IDLE_TIME : IDLE_TIME;
+
         Map<String, StoreProcess> stores = startAll(launcher, timer);
         try {
             if (includes(Part.start)) {
-                printProgress("leaving the stores idle for " + idleTime.toSeconds() + " seconds");
-                Thread.sleep(idleTime);
+                printProgress("leaving the stores idle for " + idleTime().toSeconds() + " seconds");
+                Thread.sleep(idleTime());
                 stores.forEach((name, store) ->
                         costs.add(ResourceUsage.MEMORY_AFTER_START, name, ResourceUsage.memory(store)));
             }
             if (includes(Part.load)) {
-                compareLoad(stores);
-                if (stores.values().stream()
-                        .anyMatch(store -> !store.processes().isEmpty())) {
-                    printProgress("leaving the stores idle for " + idleTime.toSeconds() + " seconds");
-                    ResourceUsage.measureIdle(stores, idleTime, costs);
-                }
+                LoadComparison load = loadComparison(disks.isEmpty() ? "" : ", six disks", names);
+                load.warmUp(stores, startsSingleNodes());
+                complete &= load.measure(stores);
+                print(load.markdown());
+                load.addTo(chart);
+                measureIdle(stores, costs);
             }
-            if (cluster) {
-                compareNodeLoss(stores);
+            for (StoreProcess store : stores.values()) {
+                store.setPaused(true);
             }
             for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
                 if (includes(Part.start)) {
@@ -280,13 +356,29 @@ public final class CompareStoresCommand implements Callable<Integer> {
             }
         } finally {
             // A failure near the end must not lose the results of many minutes.
-            print(costs.markdown());
-            Set<String> drawn =
-                    Set.of(StartTimer.NEW_FOLDER, ResourceUsage.MEMORY_AFTER_START, ResourceUsage.MEMORY_AFTER_LOAD);
-            chart.add(costs.title() + " (less is better)", costs, drawn::contains);
-            if (chartFile != null) {
-                Files.writeString(chartFile, chart.svg());
-            }
+            finish(costs);
+        }
+    }
+
+    private void finish(ResultTable costs) throws IOException {
+        print(costs.markdown());
+        Set<String> drawn =
+                Set.of(StartTimer.NEW_FOLDER, ResourceUsage.MEMORY_AFTER_START, ResourceUsage.MEMORY_AFTER_LOAD);
+        chart.add(costs.title() + " (less is better)", costs, drawn::contains);
+        if (chartFile != null) {
+            Files.writeString(chartFile, chart.svg());
+        }
+    }
+
+    private Duration idleTime() {
+        return quick ? QUICK_IDLE_TIME : IDLE_TIME;
+    }
+
+    private void measureIdle(Map<String, StoreProcess> stores, ResultTable costs)
+            throws IOException, InterruptedException {
+        if (stores.values().stream().anyMatch(store -> !store.processes().isEmpty())) {
+            printProgress("leaving the stores idle for " + idleTime().toSeconds() + " seconds");
+            ResourceUsage.measureIdle(stores, idleTime(), proc, costs);
         }
     }
 
@@ -309,7 +401,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private StoreProcess start(StoreLauncher launcher, StartTimer timer, String name)
             throws IOException, InterruptedException {
         printProgress("starting " + name);
-        StoreProcess store = cluster ? launcher.startCluster(name) : timer.startNew(name);
+        StoreProcess store = timer.startNew(name);
         launcher.awaitRedundancy(store);
         return store;
     }
@@ -317,6 +409,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private void repeatStarts(StartTimer timer, String name, StoreProcess running)
             throws IOException, InterruptedException {
         printProgress("restarting " + name);
+        running.setPaused(false);
+        StartTimer.awaitWritable(running);
         StoreProcess store = running;
         for (int round = 1; round <= plan().rounds(); round++) {
             store = timer.restart(name, store);
@@ -334,45 +428,77 @@ public final class CompareStoresCommand implements Callable<Integer> {
         }
     }
 
-    private void compareLoad(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
-        String title = "Requests per second" + (disks.isEmpty() ? "" : ", six disks")
+    private LoadComparison loadComparison(String setup, List<String> names) {
+        String title = "Requests per second" + setup + (tls ? ", HTTPS" : "")
                 + (plan().warmUpPasses() == 0 ? ", without a warm-up" : "");
-        LoadComparison load = new LoadComparison(title, plan(), stores, this::printProgress);
-        load.warmUp(startsSingleNodes());
-        complete &= load.measure();
-        print(load.markdown());
-        load.addTo(chart);
+        return new LoadComparison(title, plan(), names, proc, this::printProgress);
     }
 
-    private void compareNodeLoss(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
-        ResultTable losses = new ResultTable("One of three nodes is killed", List.copyOf(stores.keySet()));
-        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
-            printProgress("killing a node of " + store.getKey());
-            NodeLoss loss = NodeLoss.measure(store.getValue(), NODE_LOSS_TIME);
-            losses.add(
-                    "longest pause, seconds",
-                    store.getKey(),
-                    loss.longestPause().toMillis() / 1e3);
-            losses.add("failed requests of one client", store.getKey(), loss.failedRequests());
-        }
-        LoadComparison load =
-                new LoadComparison("Requests per second, one node dead", plan(), stores, this::printProgress);
-        // Here, a store that fails is a result.
-        load.measure();
-        print(losses.markdown() + load.markdown());
+    /** Clusters cannot take turns, because their nodes would take a pause for a failure of the others. */
+    private void compareClusters(StoreLauncher launcher, List<String> names) throws IOException, InterruptedException {
+        LoadComparison healthy = loadComparison(", three nodes", names);
+        LoadComparison degraded = loadComparison(", one node dead", names);
+        ResultTable losses = new ResultTable("One of three nodes is killed", names);
+        ResultTable costs = new ResultTable("Memory", names);
+        oneAtATime(launcher, names, name -> {
+            StoreProcess store = launcher.startCluster(name);
+            Map<String, StoreProcess> alone = Map.of(name, store);
+            healthy.warmUp(alone, false);
+            complete &= healthy.measure(alone);
+            if (!quick) {
+                measureIdle(alone, costs);
+                printProgress("killing a node of " + name);
+                NodeLoss loss = NodeLoss.measure(store, NODE_LOSS_TIME);
+                losses.add("longest pause, seconds", name, loss.longestPause().toMillis() / 1e3);
+                losses.add("failed requests of one client", name, loss.failedRequests());
+                // Here, a store that fails is a result.
+                degraded.measure(alone);
+            }
+        });
+        print(healthy.markdown() + losses.markdown() + degraded.markdown());
+        print("Round trips between the nodes were delayed by " + delayMillis + " ms. "
+                + (tls
+                        ? "All stores encrypt that traffic."
+                        : "Anvil and Garage encrypt that traffic, MinIO only with --tls.")
+                + "\n\n");
+        healthy.addTo(chart);
+        finish(costs);
     }
 
-    /** Only one store runs at a time, so that each pays for its own background work. */
-    private void compareSteadyStates(StoreLauncher launcher, List<String> names) throws InterruptedException {
-        SteadyState steady = new SteadyState(names, steadyLength, this::printProgress);
+    private void compareDisks(StoreLauncher launcher, List<String> names) throws IOException, InterruptedException {
+        DiskComparison comparison = new DiskComparison(
+                new DiskComparison.Plan(diskRows, plan().duration(), slowdown),
+                launcher,
+                names,
+                proc,
+                this::printProgress);
+        oneAtATime(launcher, names, name -> print(comparison.measure(name)));
+        print(comparison.markdown());
+    }
+
+    private void compareClients(StoreLauncher launcher, List<String> names) throws IOException, InterruptedException {
+        ClientComparison comparison = new ClientComparison(
+                quick ? ClientComparison.QUICK : ClientComparison.ALL,
+                Objects.requireNonNullElse(duration, CLIENT_TIME),
+                names,
+                proc,
+                this::printProgress);
+        oneAtATime(launcher, names, name -> comparison.measure(name, launcher.startReady(name, Map.of())));
+        print(comparison.markdown());
+    }
+
+    /** Each store is removed before the next one starts, so that each pays for its own background work. */
+    private void oneAtATime(StoreLauncher launcher, List<String> names, Measurement measurement)
+            throws IOException, InterruptedException {
         for (String name : names) {
+            printProgress("starting " + name);
             try {
-                print(steady.measure(launcher, name).markdown());
+                measurement.run(name);
             } catch (IOException e) {
                 reportFailure(name, e);
             }
+            launcher.remove(name);
         }
-        print(steady.markdown());
     }
 
     private StoreProcess running(Path instance) throws IOException {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -77,7 +78,8 @@ public final class FindBenchmarkCommand implements Callable<Integer> {
         measureCountByHttp(instance.target());
         stop();
         if (RivalStoreProcess.isOnPath("minio", path) && RivalStoreProcess.isOnPath("mc", path)) {
-            StoreProcess store = RivalStoreProcess.start("minio", path, folder.resolve("minio"));
+            StoreProcess store =
+                    RivalStoreProcess.start("minio", Map.of("PATH", path), folder.resolve("minio"), List.of());
             Times minio = measure("mc find", store, location -> mcFind(store.target(), location, folder));
             commandLine()
                     .getOut()

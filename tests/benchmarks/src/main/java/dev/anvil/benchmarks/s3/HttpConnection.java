@@ -5,9 +5,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -20,31 +23,32 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpConnection implements Closeable {
     private static final int TIMEOUT_MILLIS = 120_000;
-    private static final int BUFFER_BYTES = 256 << 10;
+
     private static final int HTTPS_PORT = 443;
     private static final int HTTP_PORT = 80;
 
     private final Socket socket;
     private final OutputStream out;
     private final HttpResponseReader reader;
-    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final byte[] buffer;
     private boolean used;
 
-    private HttpConnection(Socket socket) throws IOException {
+    private HttpConnection(Socket socket, int bufferBytes) throws IOException {
+        this.buffer = new byte[bufferBytes];
         this.socket = socket;
         this.out = socket.getOutputStream();
         InputStream in = socket.getInputStream();
-        this.reader = new HttpResponseReader(in, BUFFER_BYTES);
+        this.reader = new HttpResponseReader(in, bufferBytes);
     }
 
-    static HttpConnection open(URI endpoint) throws IOException {
+    static HttpConnection open(URI endpoint, Socket socket, int bufferBytes) throws IOException {
         boolean tls = "https".equals(endpoint.getScheme());
         int port = endpoint.getPort() > 0 ? endpoint.getPort() : tls ? HTTPS_PORT : HTTP_PORT;
-        Socket socket = new Socket(endpoint.getHost(), port);
         try {
+            socket.connect(new InetSocketAddress(endpoint.getHost(), port));
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            return new HttpConnection(tls ? secured(socket, endpoint.getHost(), port) : socket);
+            return new HttpConnection(tls ? secured(socket, endpoint.getHost(), port) : socket, bufferBytes);
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -69,12 +73,22 @@ final class HttpConnection implements Closeable {
     /**
      * @param method the method, as in the request line
      * @param head the request line and the headers, with the empty line that ends them
+     * @param varies whether each piece of the body begins with a random number instead of its own bytes
      * @throws EOFException if the server closed the connection before it sent a response
      */
-    S3HttpResponse exchange(String method, String head, byte @Nullable [] body) throws IOException {
+    S3HttpResponse exchange(String method, String head, byte @Nullable [] body, boolean varies) throws IOException {
         byte[] first = head.getBytes(StandardCharsets.ISO_8859_1);
         if (body == null) {
             out.write(first);
+        } else if (varies) {
+            out.write(first);
+            for (int from = 0; from < body.length; from += buffer.length) {
+                int length = Math.min(buffer.length, body.length - from);
+                ByteBuffer.wrap(buffer)
+                        .put(body, from, length)
+                        .putLong(0, ThreadLocalRandom.current().nextLong());
+                out.write(buffer, 0, length);
+            }
         } else if (first.length + body.length <= buffer.length) {
             System.arraycopy(first, 0, buffer, 0, first.length);
             System.arraycopy(body, 0, buffer, first.length, body.length);

@@ -1,12 +1,15 @@
 package dev.anvil.benchmarks.s3;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs the same workloads against each store in turn, and collects their rates and response times. */
 final class LoadComparison {
@@ -32,7 +35,17 @@ final class LoadComparison {
                 case multipart -> "PUT " + size + " in parts";
                 case getpart -> "GET parts of 5 MiB";
             };
+            return withClients(requests);
+        }
+
+        String withClients(String requests) {
             return requests + ", " + clients + (clients == 1 ? " client" : " clients");
+        }
+    }
+
+    private record Measured(WorkloadResult result, ProcessorUse.Result processors) {
+        void addTo(ResultTable table, String row, String store) {
+            table.add(row, store, result.perSecond(), processors.isVoid());
         }
     }
 
@@ -40,45 +53,54 @@ final class LoadComparison {
     private static final Group ONE_CLIENT = new Group("4 KiB", 1, 50, List.of(Workload.put, Workload.get));
 
     private final Plan plan;
-    private final Map<String, StoreProcess> stores;
+    private final Path proc;
+    private final StoreTurns turns;
     private final Consumer<String> progress;
     private final Group smallObjects;
     private final List<Group> groups;
     private final ResultTable firstMinute;
     private final ResultTable rates;
+    private final ResultTable deferred;
     private final LatencyTable latencies;
 
-    LoadComparison(String title, Plan plan, Map<String, StoreProcess> stores, Consumer<String> progress) {
+    LoadComparison(String title, Plan plan, List<String> names, Path proc, Consumer<String> progress) {
         this.plan = plan;
-        this.stores = stores;
+        this.proc = proc;
+        this.turns = new StoreTurns(proc, plan.duration().multipliedBy(3), progress);
         this.progress = progress;
         this.smallObjects = new Group(
                 "4 KiB",
                 32,
                 plan.smallObjects(),
                 List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete));
-        this.groups = List.of(
-                smallObjects,
-                ONE_CLIENT,
-                new Group("1 MiB", 16, 64, List.of(Workload.mixed)),
-                new Group("64 MiB", 4, 8, List.of(Workload.put, Workload.get, Workload.multipart)),
-                new Group("50 MiB", 8, 8, List.of(Workload.getpart)));
-        List<String> names = List.copyOf(stores.keySet());
+        this.groups = Stream.of(
+                        smallObjects,
+                        ONE_CLIENT,
+                        new Group("1 MiB", 16, 64, List.of(Workload.mixed)),
+                        new Group("64 MiB", 4, 8, List.of(Workload.put, Workload.get, Workload.multipart)),
+                        new Group("50 MiB", 8, 8, List.of(Workload.getpart)))
+                .filter(group -> !Collections.disjoint(group.workloads(), plan.workloads()))
+                .toList();
+        this.deferred = new ResultTable("Seconds of processor time after the load", names);
         this.firstMinute = new ResultTable("Requests per second, first minute", names);
         this.rates = new ResultTable(title, names);
         this.latencies = new LatencyTable(names);
     }
 
     /** @param fresh whether the stores have had no load since their start, so that this is their first minute */
-    void warmUp(boolean fresh) throws IOException, InterruptedException {
+    void warmUp(Map<String, StoreProcess> stores, boolean fresh) throws IOException, InterruptedException {
+        if (plan.warmUpPasses() == 0) {
+            return;
+        }
         for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
-            warmUp(store.getKey(), store.getValue().target(), fresh);
+            turns.begin(store.getKey(), store.getValue(), stores.values());
+            warmUp(store.getKey(), store.getValue(), fresh);
+            turns.finishWork(store.getKey(), store.getValue());
         }
     }
 
     /** Loads the store until its speed does not change any more. */
-    private void warmUp(String name, S3BenchmarkCommand.Target store, boolean fresh)
-            throws IOException, InterruptedException {
+    private void warmUp(String name, StoreProcess store, boolean fresh) throws IOException, InterruptedException {
         double previous = 0;
         for (int pass = 1; pass <= plan.warmUpPasses(); pass++) {
             progress.accept("warming up: " + name + ", pass " + pass);
@@ -86,15 +108,15 @@ final class LoadComparison {
             if (first) {
                 String row = FIRST_PUTS.describe(Workload.put) + ", first "
                         + plan.duration().toSeconds() + " s";
-                run(store, FIRST_PUTS).forEach(result -> firstMinute.add(row, name, result.perSecond()));
+                run(store, FIRST_PUTS).forEach(puts -> puts.addTo(firstMinute, row, name));
             }
-            List<WorkloadResult> measured = run(store, smallObjects);
+            List<Measured> measured = run(store, smallObjects);
             if (first) {
-                measured.forEach(
-                        result -> firstMinute.add(smallObjects.describe(result.workload()), name, result.perSecond()));
+                measured.forEach(each -> each.addTo(
+                        firstMinute, smallObjects.describe(each.result().workload()), name));
             }
             double geometricMean = Math.exp(measured.stream()
-                    .mapToDouble(result -> Math.log(result.perSecond()))
+                    .mapToDouble(each -> Math.log(each.result().perSecond()))
                     .average()
                     .orElse(Double.NEGATIVE_INFINITY));
             // A pass that is much slower than an earlier one was disturbed, and says nothing about the warm-up.
@@ -106,12 +128,15 @@ final class LoadComparison {
     }
 
     /** A store that fails lacks these results. Returns whether all results are there. */
-    boolean measure() throws InterruptedException {
+    boolean measure(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
         boolean complete = true;
         for (int round = 1; round <= plan.rounds(); round++) {
+            List<Map.Entry<String, StoreProcess>> order = new ArrayList<>(stores.entrySet());
+            Collections.rotate(order, 1 - round);
             for (Group group : groups) {
-                for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+                for (Map.Entry<String, StoreProcess> store : order) {
                     try {
+                        turns.begin(store.getKey(), store.getValue(), stores.values());
                         measure(round, group, store.getKey(), store.getValue());
                     } catch (IOException e) {
                         progress.accept(store.getKey() + " cannot be measured: " + e.getMessage());
@@ -120,50 +145,57 @@ final class LoadComparison {
                 }
             }
         }
+        for (StoreProcess store : stores.values()) {
+            store.setPaused(false);
+        }
         return complete;
     }
 
     private void measure(int round, Group group, String name, StoreProcess store)
             throws IOException, InterruptedException {
-        for (WorkloadResult result : run(store.target(), group)) {
+        for (Measured measured : run(store, group)) {
+            WorkloadResult result = measured.result();
             String row = group.describe(result.workload());
             progress.accept("round " + round + " of " + plan.rounds() + ": " + name + ", " + row + ": "
-                    + ResultTable.number(result.perSecond()) + " per second");
-            rates.add(row, name, result.perSecond());
-            if (group.size().equals(smallObjects.size())) {
+                    + ResultTable.number(result.perSecond()) + " per second"
+                    + measured.processors().remark());
+            measured.addTo(rates, row, name);
+            if (group.size().equals(smallObjects.size())
+                    && !measured.processors().isVoid()) {
                 latencies.add(row, name, result.micros());
             }
         }
+        deferred.add(group.withClients("objects of " + group.size()), name, turns.finishWork(name, store));
     }
 
-    private List<WorkloadResult> run(S3BenchmarkCommand.Target store, Group group)
-            throws IOException, InterruptedException {
+    private List<Measured> run(StoreProcess store, Group group) throws IOException, InterruptedException {
         List<Workload> selected =
                 group.workloads().stream().filter(plan.workloads()::contains).toList();
-        List<WorkloadResult> results = new ArrayList<>();
+        List<Measured> results = new ArrayList<>();
         if (selected.isEmpty()) {
             return results;
         }
         S3BenchmarkCommand.Load load = new S3BenchmarkCommand.Load(
                 QuantityParser.bytes(group.size()), group.clients(), plan.duration(), group.keys());
-        try (S3Session session = new S3Session(store)) {
+        try (S3Session session = new S3Session(store.target())) {
             WorkloadRunner runner = new WorkloadRunner(session, load, null);
             runner.prepare(selected);
-            runner.writeOnce();
+            session.writeOnce();
             for (Workload workload : selected) {
                 if (workload.needsObjects()) {
                     // Otherwise a store with slow puts would have fewer objects, and its listings shorter pages.
                     runner.putMissingObjects();
                 }
+                ProcessorUse use = new ProcessorUse(proc, store);
                 WorkloadResult result = runner.run(workload);
                 if (result.failures() > 0) {
-                    progress.accept(store + " failed: " + result.line());
+                    progress.accept(store.target() + " failed: " + result.line());
                 }
                 if (result.failures() * MIN_REQUESTS_PER_FAILURE
                         > result.micros().getTotalCount()) {
-                    throw new IOException(store + " fails too often to be measured");
+                    throw new IOException(store.target() + " fails too often to be measured");
                 }
-                results.add(result);
+                results.add(new Measured(result, use.result()));
             }
             if (selected.getLast() == Workload.delete) {
                 session.deleteBucket();
@@ -175,7 +207,11 @@ final class LoadComparison {
     }
 
     String markdown() {
-        return rates.markdownWithRatios() + firstMinute.markdownWithRatios() + latencies.markdown();
+        return rates.markdownWithRatios()
+                + rates.spread().markdown()
+                + firstMinute.markdownWithRatios()
+                + latencies.markdown()
+                + deferred.markdown();
     }
 
     /** Draws the rates with several clients, without those of multipart objects. */

@@ -1,17 +1,12 @@
 package dev.anvil.benchmarks.s3;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,20 +32,9 @@ import picocli.CommandLine.Spec;
         },
         footer = {"", "Example, with large objects only:", "  anvil bench repair --small 0"})
 public final class RepairBenchmarkCommand implements Callable<Integer> {
-    /** The place of the replaced drive in the folder of a store. */
-    static final String LOST_DRIVE = "lost";
-
     private static final int SMALL_BYTES = 4 << 10;
     private static final int LARGE_BYTES = 64 << 20;
     private static final int KEYS_OF_CLIENTS = 500;
-    private static final Duration STEP = Duration.ofSeconds(1);
-    private static final Duration TIMEOUT = Duration.ofHours(1);
-
-    /** The results of each store by the description of the row. */
-    private final Map<String, Map<String, Double>> results = new LinkedHashMap<>();
-
-    private final String path = System.getenv().getOrDefault("PATH", "");
-    private @Nullable StoreProcess running;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -85,62 +69,52 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
                     commandLine(),
                     "give no negative numbers, at least 1 large or 100 small objects, and at least 3 s of warm-up");
         }
-        List<String> names = RivalStoreProcess.isOnPath("minio", path) ? List.of("anvil", "minio") : List.of("anvil");
-        Path parent = Files.createTempDirectory(Path.of("").toAbsolutePath(), "anvil-bench-");
+        StoreLauncher launcher = new StoreLauncher(
+                System.getenv().getOrDefault("ANVIL_COMMAND", "anvil"),
+                System.getenv().getOrDefault("PATH", ""),
+                List.of("minio"),
+                Path.of("").toAbsolutePath(),
+                List.of());
         // Also after Ctrl-C or a failure, because Anvil runs in the background.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(parent)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> launcher.close(this::printProgress)));
+        List<String> names = Stream.concat(Stream.of(StoreLauncher.ANVIL), launcher.rivals().stream())
+                .toList();
+        ResultTable results = new ResultTable(small + " small and " + large + " large objects", names);
         try {
             for (int clients : clientCounts) {
                 for (String name : names) {
                     printProgress(name + ", " + clients + " clients: storing objects");
-                    Path folder = parent.resolve(name);
-                    measure(name, start(name, folder), folder, clients);
-                    stop();
+                    measure(launcher, name, clients, results);
+                    launcher.remove(name);
                 }
             }
         } finally {
-            print(names);
+            commandLine().getOut().print(results.markdownWithRatios());
+            commandLine().getOut().flush();
         }
         return 0;
     }
 
-    private synchronized RepairableStore start(String name, Path folder) throws IOException, InterruptedException {
-        RepairableStore store = name.equals("anvil")
-                ? RepairableAnvil.start(System.getenv().getOrDefault("ANVIL_COMMAND", "anvil"), folder)
-                : new RepairableMinio(RivalStoreProcess.start(name, path, folder), folder);
-        running = store.process();
-        return store;
-    }
-
-    private synchronized void stop() throws IOException, InterruptedException {
-        if (running != null) {
-            running.close();
-            running = null;
-        }
-    }
-
-    private synchronized void cleanUp(Path folder) {
-        try {
-            stop();
-            StoreProcess.deleteFolder(folder);
-        } catch (IOException e) {
-            printProgress("cannot stop the store and delete " + folder + ": " + e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void measure(String name, RepairableStore store, Path folder, int clients)
+    private void measure(StoreLauncher launcher, String name, int clients, ResultTable results)
             throws IOException, InterruptedException {
+        StoreProcess store = launcher.startReady(name, RepairableStore.ANVIL_SETTINGS);
+        RepairableStore repairable = launcher.repairable(name, store).orElseThrow();
+        Path folder = launcher.foldersOf(name).getFirst();
+        String drives = name.equals(StoreLauncher.ANVIL) ? "drives/drive-" : "drive";
+        Path lost = folder.resolve("lost");
         try (S3Session smallBucket = session(store, "small");
                 S3Session largeBucket = session(store, "large");
                 S3Session clientBucket = session(store, "clients")) {
             List<WorkloadRunner> stored =
                     List.of(fill(smallBucket, SMALL_BYTES, 16, small), fill(largeBucket, LARGE_BYTES, 4, large));
             WorkloadRunner load = clients == 0 ? null : fill(clientBucket, SMALL_BYTES, clients, KEYS_OF_CLIENTS);
-            Map<String, Double> measured = repair(store, load);
+            DriveRebuild rebuild = DriveRebuild.measure(
+                    repairable,
+                    load == null ? DriveRebuild.Clients.NONE : () -> Optional.of(load.run(Workload.mixed)),
+                    Duration.ofSeconds(warmUpSeconds),
+                    () -> repairable.replaceDrive(folder.resolve(drives + 1), lost));
             printProgress("reading all objects without two further drives");
-            for (Path drive : List.of(folder.resolve(LOST_DRIVE), store.drive(2), store.drive(3))) {
+            for (Path drive : List.of(lost, folder.resolve(drives + 2), folder.resolve(drives + 3))) {
                 destroy(drive);
             }
             try {
@@ -150,81 +124,27 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
             } catch (IOException e) {
                 throw new IOException(name + " has not restored the full redundancy: " + e.getMessage(), e);
             }
-            measured.forEach((row, value) -> results.computeIfAbsent(clients + " clients: " + row, _ -> new HashMap<>())
-                    .put(name, value));
-        }
-    }
-
-    private Map<String, Double> repair(RepairableStore store, @Nullable WorkloadRunner load)
-            throws IOException, InterruptedException {
-        List<WorkloadResult> before = new ArrayList<>();
-        long initial = 0;
-        for (int second = 0; second < warmUpSeconds; second++) {
-            step(load).ifPresent(before::add);
-            initial = store.repairProgress();
-        }
-        printProgress("replacing a drive");
-        store.replaceDrive();
-        long replaced = System.nanoTime();
-        List<WorkloadResult> during = new ArrayList<>();
-        int stepsOfRepair = 0;
-        long progress = 0;
-        Duration began = Duration.ZERO;
-        Duration ended = Duration.ZERO;
-        Duration now = Duration.ZERO;
-        while (!store.isRepaired(progress, now.minus(ended))) {
-            if (now.minus(ended).compareTo(TIMEOUT) > 0) {
-                throw new IOException("the repair has shown no progress for " + TIMEOUT.toMinutes() + " minutes");
-            }
-            step(load).ifPresent(during::add);
-            long latest = store.repairProgress() - initial;
-            now = Duration.ofNanos(System.nanoTime() - replaced);
-            if (latest == 0) {
-                began = now;
-                during.clear();
-            } else if (latest != progress) {
-                progress = latest;
-                ended = now;
-                stepsOfRepair = during.size();
+            String row = clients + " clients: ";
+            results.add(
+                    row + "seconds to full redundancy", name, rebuild.total().toMillis() / 1e3);
+            results.add(
+                    row + "of these, seconds of repair", name, rebuild.repair().toMillis() / 1e3);
+            if (load != null) {
+                results.add(row + "requests per second before", name, rebuild.usualRate());
+                results.add(row + "percent kept during repair", name, rebuild.percentKept());
+                results.add(row + "failed requests during repair", name, (double) rebuild.failures());
             }
         }
-        Map<String, Double> measured = new LinkedHashMap<>();
-        measured.put("seconds to full redundancy", ended.toMillis() / 1e3);
-        measured.put("of these, seconds of repair", ended.minus(began).toMillis() / 1e3);
-        if (load != null) {
-            double usual = perSecond(before.subList(before.size() * 2 / 3, before.size()));
-            measured.put("requests per second before", usual);
-            measured.put("percent kept during repair", 100 * perSecond(during.subList(0, stepsOfRepair)) / usual);
-            measured.put(
-                    "failed requests during repair",
-                    during.stream().mapToDouble(WorkloadResult::failures).sum());
-        }
-        return measured;
     }
 
-    /** Lets one step of time pass, in which the clients work if there are any. */
-    private static Optional<WorkloadResult> step(@Nullable WorkloadRunner load)
-            throws IOException, InterruptedException {
-        if (load == null) {
-            Thread.sleep(STEP);
-            return Optional.empty();
-        }
-        return Optional.of(load.run(Workload.mixed));
-    }
-
-    private static double perSecond(List<WorkloadResult> steps) {
-        return steps.stream().mapToDouble(step -> step.micros().getTotalCount()).sum()
-                / steps.stream().mapToDouble(WorkloadResult::seconds).sum();
-    }
-
-    private static S3Session session(RepairableStore store, String bucket) {
-        return new S3Session(store.process().target().withBucket(bucket));
+    private static S3Session session(StoreProcess store, String bucket) {
+        return new S3Session(store.target().withBucket(bucket));
     }
 
     private static WorkloadRunner fill(S3Session session, int bytes, int clients, int keys)
             throws IOException, InterruptedException {
         WorkloadRunner runner =
-                new WorkloadRunner(session, new S3BenchmarkCommand.Load(bytes, clients, STEP, keys), null);
+                new WorkloadRunner(session, new S3BenchmarkCommand.Load(bytes, clients, DriveRebuild.STEP, keys), null);
         runner.prepare(List.of(Workload.get));
         return runner;
     }
@@ -237,32 +157,6 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
                 Files.write(file, new byte[0]);
             }
         }
-    }
-
-    private void print(List<String> names) {
-        PrintWriter out = commandLine().getOut();
-        out.printf("%-42s", small + " small and " + large + " large objects");
-        names.forEach(name -> out.printf(" %16s", name));
-        out.println();
-        results.forEach((row, byStore) -> {
-            double anvil = byStore.getOrDefault("anvil", Double.NaN);
-            out.printf(Locale.ROOT, "%-42s %16.1f", row, anvil);
-            names.stream().skip(1).forEach(name -> out.print(cell(anvil, byStore.getOrDefault(name, Double.NaN))));
-            out.println();
-        });
-        if (names.size() > 1) {
-            out.println("In brackets: the value of anvil divided by that of the store.");
-        }
-        out.flush();
-    }
-
-    private static String cell(double first, double value) {
-        if (Double.isNaN(value)) {
-            return " %16s".formatted("-");
-        }
-        return value == 0
-                ? String.format(Locale.ROOT, " %8.1f (    -)", value)
-                : String.format(Locale.ROOT, " %8.1f (%5.2f)", value, first / value);
     }
 
     private void printProgress(String message) {

@@ -8,30 +8,26 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /** MinIO heals a drive when it finds its folder empty, and logs the beginning and the end. */
-record RepairableMinio(StoreProcess process, Path folder) implements RepairableStore {
+record RepairableMinio(Path log) implements RepairableStore {
+    private static final Pattern BEGINNING = Pattern.compile("Healing drive");
     private static final Pattern END = Pattern.compile("Healing of drive .* is (finished|complete)");
-    private static final int BEGUN = 1;
-    private static final int ENDED = 2;
+    private static final int PROGRESS_OF_END = 1_000;
 
     @Override
-    public Path drive(int number) {
-        return folder.resolve("drive" + number);
-    }
-
-    @Override
-    public void replaceDrive() throws IOException {
-        Files.move(drive(1), folder.resolve(RepairBenchmarkCommand.LOST_DRIVE));
-        Files.createDirectories(drive(1));
+    public void replaceDrive(Path drive, Path lost) throws IOException {
+        Files.move(drive, lost);
+        Files.createDirectories(drive);
     }
 
     @Override
     public long repairProgress() throws IOException {
-        String log = Files.readString(folder.resolve("log"), StandardCharsets.ISO_8859_1);
-        return END.matcher(log).find() ? ENDED : log.contains("Healing drive") ? BEGUN : 0;
+        String text = Files.readString(log, StandardCharsets.ISO_8859_1);
+        return BEGINNING.matcher(text).results().count()
+                + PROGRESS_OF_END * END.matcher(text).results().count();
     }
 
     @Override
     public boolean isRepaired(long progress, Duration unchangedFor) {
-        return progress == ENDED;
+        return progress >= PROGRESS_OF_END;
     }
 }

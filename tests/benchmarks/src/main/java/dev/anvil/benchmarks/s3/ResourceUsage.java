@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Measures the memory, processor time and disk space of stores. */
 final class ResourceUsage {
@@ -23,31 +22,20 @@ final class ResourceUsage {
     private ResourceUsage() {}
 
     /** Only the second half of the time counts, because the stores still delete objects after a load. */
-    static void measureIdle(Map<String, StoreProcess> stores, Duration time, ResultTable results)
-            throws InterruptedException {
+    static void measureIdle(Map<String, StoreProcess> stores, Duration time, Path proc, ResultTable results)
+            throws IOException, InterruptedException {
         Duration half = time.dividedBy(2);
         Thread.sleep(half);
-        Map<Long, Long> before = new HashMap<>();
-        stores.values().forEach(store -> before.putAll(processorMillis(store)));
+        Map<String, ProcessorUse> uses = new HashMap<>();
+        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+            uses.put(store.getKey(), new ProcessorUse(proc, store.getValue()));
+        }
         Thread.sleep(half);
-        stores.forEach((name, store) -> {
-            long used = processorMillis(store).entrySet().stream()
-                    .mapToLong(process -> process.getValue() - before.getOrDefault(process.getKey(), 0L))
-                    .sum();
-            results.add(MEMORY_AFTER_LOAD, name, memory(store));
-            results.add("percent of a core, idle after the load", name, 100.0 * used / half.toMillis());
-        });
-    }
-
-    /** Returns the processor time of each process by its id. */
-    private static Map<Long, Long> processorMillis(StoreProcess store) {
-        return store.processes().stream()
-                .collect(Collectors.toMap(
-                        ProcessHandle::pid,
-                        process -> process.info()
-                                .totalCpuDuration()
-                                .orElse(Duration.ZERO)
-                                .toMillis()));
+        stores.forEach((name, store) -> results.add(MEMORY_AFTER_LOAD, name, memory(store)));
+        for (Map.Entry<String, ProcessorUse> use : uses.entrySet()) {
+            double seconds = use.getValue().result().secondsOfStore();
+            results.add("percent of a core, idle after the load", use.getKey(), 100 * seconds / half.toSeconds());
+        }
     }
 
     static double memory(StoreProcess store) {

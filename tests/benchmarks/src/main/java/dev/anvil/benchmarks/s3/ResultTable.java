@@ -11,9 +11,13 @@ import java.util.stream.Stream;
 
 /** Measurements by row and column, which are printed as a Markdown table of their medians. */
 final class ResultTable {
+    private static final String VOID = "void";
+
+    private record Value(double number, boolean isVoid) {}
+
     private final String title;
     private final List<String> columns;
-    private final Map<String, Map<String, List<Double>>> values = new LinkedHashMap<>();
+    private final Map<String, Map<String, List<Value>>> values = new LinkedHashMap<>();
 
     ResultTable(String title, List<String> columns) {
         this.title = title;
@@ -21,9 +25,14 @@ final class ResultTable {
     }
 
     void add(String row, String column, double value) {
+        add(row, column, value, false);
+    }
+
+    /** @param isVoid whether foreign load has disturbed the measurement, which then enters no median, ratio or chart */
+    void add(String row, String column, double value, boolean isVoid) {
         values.computeIfAbsent(row, _ -> new HashMap<>())
                 .computeIfAbsent(column, _ -> new ArrayList<>())
-                .add(value);
+                .add(new Value(value, isVoid));
     }
 
     String title() {
@@ -40,16 +49,55 @@ final class ResultTable {
 
     /** Returns NaN if nothing was measured. */
     double median(String row, String column) {
-        List<Double> sorted = values.getOrDefault(row, Map.of()).getOrDefault(column, List.of()).stream()
-                .sorted()
-                .toList();
+        return median(row, column, false);
+    }
+
+    private boolean isVoid(String row, String column) {
+        return Double.isNaN(median(row, column)) && !Double.isNaN(median(row, column, true));
+    }
+
+    private double median(String row, String column, boolean ofVoid) {
+        List<Double> sorted = sorted(row, column, ofVoid);
         return sorted.isEmpty()
                 ? Double.NaN
                 : (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
+    private List<Double> sorted(String row, String column, boolean ofVoid) {
+        return values.getOrDefault(row, Map.of()).getOrDefault(column, List.of()).stream()
+                .filter(value -> value.isVoid() == ofVoid)
+                .map(Value::number)
+                .sorted()
+                .toList();
+    }
+
+    ResultTable spread() {
+        ResultTable spread = new ResultTable("Best minus worst round, percent of the median", columns);
+        for (String row : rows()) {
+            for (String column : columns) {
+                List<Double> rounds = sorted(row, column, false);
+                if (rounds.size() > 1) {
+                    spread.add(row, column, 100 * (rounds.getLast() - rounds.getFirst()) / median(row, column));
+                }
+            }
+        }
+        return spread;
+    }
+
     String markdown() {
-        return markdown(title, columns, rows().stream().map(this::cells).toList());
+        return markdown(title, columns, rows().stream().map(this::cells).toList()) + voidNote();
+    }
+
+    private String voidNote() {
+        long count = values.values().stream()
+                .flatMap(row -> row.values().stream())
+                .flatMap(List::stream)
+                .filter(Value::isVoid)
+                .count();
+        return count == 0
+                ? ""
+                : "Foreign load has made " + count
+                        + " of these measurements void. They are shown only where there is no other.\n\n";
     }
 
     /** Adds a column with the first value of each row divided by the highest of the others. */
@@ -63,10 +111,11 @@ final class ResultTable {
         for (String row : rows()) {
             double ratio = median(row, columns.getFirst()) / highest(row, columns.subList(1, columns.size()));
             List<String> cells = cells(row);
-            cells.add(Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "-");
+            String text = Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "-";
+            cells.add(columns.stream().anyMatch(column -> isVoid(row, column)) ? VOID : text);
             lines.add(cells);
         }
-        return markdown(title, headings, lines);
+        return markdown(title, headings, lines) + voidNote();
     }
 
     double highest(String row, List<String> among) {
@@ -79,7 +128,8 @@ final class ResultTable {
 
     private List<String> cells(String row) {
         List<String> cells = new ArrayList<>(List.of(row));
-        columns.forEach(column -> cells.add(number(median(row, column))));
+        columns.forEach(column -> cells.add(
+                isVoid(row, column) ? VOID + ": " + number(median(row, column, true)) : number(median(row, column))));
         return cells;
     }
 

@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -18,6 +19,10 @@ import java.util.regex.Pattern;
 final class RivalStoreProcess implements StoreProcess {
     static final List<String> PROGRAMS = List.of("minio", "weed", "rustfs", "garage");
     static final List<String> CLUSTER_PROGRAMS = List.of("minio", "garage");
+
+    // Variables that the scripts read.
+    static final String CERTIFICATES = "BENCH_CERTIFICATES";
+    static final String NODE_ADDRESS = "BENCH_NODE_ADDRESS";
 
     private static final int FIRST_PORT = 19_000;
     private static final int PORTS_PER_CLUSTER = 10;
@@ -47,16 +52,11 @@ final class RivalStoreProcess implements StoreProcess {
         return Pattern.compile(":").splitAsStream(path).anyMatch(entry -> Files.isExecutable(Path.of(entry, program)));
     }
 
-    /** @param path the folders in which the program is searched, as in the variable PATH */
-    static RivalStoreProcess start(String program, String path, Path folder) throws IOException, InterruptedException {
-        return start(program, path, folder, List.of());
-    }
-
     /** @param drives six folders, or none for drives in the folder of the store */
-    static RivalStoreProcess start(String program, String path, Path folder, List<Path> drives)
+    static RivalStoreProcess start(String program, Map<String, String> variables, Path folder, List<Path> drives)
             throws IOException, InterruptedException {
         int port = FIRST_PORT + PROGRAMS.indexOf(program);
-        RivalStoreProcess rival = launch("rival.sh", program, path, folder, port, drives);
+        RivalStoreProcess rival = launch("rival.sh", program, variables, folder, port, drives);
         boolean ready = false;
         try {
             rival.awaitBucket(program);
@@ -69,7 +69,7 @@ final class RivalStoreProcess implements StoreProcess {
         }
     }
 
-    static StoreCluster startCluster(String program, String path, Path folder)
+    static StoreCluster startCluster(String program, Map<String, String> variables, Path folder)
             throws IOException, InterruptedException {
         int firstPort = FIRST_PORT + PORTS_PER_CLUSTER * (1 + CLUSTER_PROGRAMS.indexOf(program));
         List<RivalStoreProcess> nodes = new ArrayList<>();
@@ -77,7 +77,12 @@ final class RivalStoreProcess implements StoreProcess {
         try {
             for (int node = 0; node < StoreCluster.NODES; node++) {
                 nodes.add(launch(
-                        "rival-node.sh", program, path, folder.resolve("node" + node), firstPort + node, List.of()));
+                        "rival-node.sh",
+                        program,
+                        variables,
+                        folder.resolve("node" + node),
+                        firstPort + node,
+                        List.of()));
             }
             for (RivalStoreProcess node : nodes) {
                 node.awaitBucket(program);
@@ -92,7 +97,8 @@ final class RivalStoreProcess implements StoreProcess {
     }
 
     private static RivalStoreProcess launch(
-            String script, String program, String path, Path folder, int port, List<Path> drives) throws IOException {
+            String script, String program, Map<String, String> variables, Path folder, int port, List<Path> drives)
+            throws IOException {
         Files.createDirectories(folder);
         ProcessBuilder shell = new ProcessBuilder(
                 "/bin/sh",
@@ -105,13 +111,13 @@ final class RivalStoreProcess implements StoreProcess {
                 ACCESS_KEY,
                 SECRET_KEY);
         drives.forEach(drive -> shell.command().add(drive.toString()));
-        shell.environment().put("PATH", path);
+        shell.environment().putAll(variables);
         shell.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
         return new RivalStoreProcess(
                 folder,
                 shell.start(),
                 new S3BenchmarkCommand.Target(
-                        URI.create("http://127.0.0.1:" + port),
+                        URI.create((variables.containsKey(CERTIFICATES) ? "https" : "http") + "://127.0.0.1:" + port),
                         CompareStoresCommand.BUCKET,
                         ACCESS_KEY,
                         SECRET_KEY,

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.URLEncoder;
 import java.util.List;
@@ -13,16 +14,32 @@ import org.jspecify.annotations.Nullable;
 /** Sends signed requests to one bucket over persistent connections, one per client. */
 final class S3Session implements AutoCloseable {
     private static final String UPLOAD_ID = "<UploadId>";
+    private static final int BUFFER_BYTES = 256 << 10;
 
     private final S3BenchmarkCommand.Target target;
     private final String host;
     private final SigV4Signer signature;
     private final ConcurrentLinkedDeque<HttpConnection> idle = new ConcurrentLinkedDeque<>();
+    private boolean variesContents;
 
     S3Session(S3BenchmarkCommand.Target target) {
         this.target = target;
         this.host = target.endpoint().getAuthority();
         this.signature = new SigV4Signer(target);
+    }
+
+    /** Makes all uploads differ, because Garage stores equal contents only once. */
+    void varyContents() {
+        variesContents = true;
+    }
+
+    HttpConnection connect(Socket socket, int bufferBytes) throws IOException {
+        return HttpConnection.open(target.endpoint(), socket, bufferBytes);
+    }
+
+    /** Sends a request once, on a connection of the caller. */
+    void sendOn(HttpConnection connection, String method, String key, byte @Nullable [] body) throws IOException {
+        check(method, key, connection.exchange(method, headOf(method, key, "", "", body), body, true), 200);
     }
 
     void createBucket() throws IOException {
@@ -39,6 +56,12 @@ final class S3Session implements AutoCloseable {
 
     void put(String key, byte[] body) throws IOException {
         execute("PUT", key, "", body, 200);
+    }
+
+    /** Keeps the first write to a new bucket out of the measurement, because SeaweedFS creates its volumes then. */
+    void writeOnce() throws IOException {
+        put("first", new byte[4 << 10]);
+        delete("first");
     }
 
     void putTag(String key, String name, String value) throws IOException {
@@ -103,9 +126,17 @@ final class S3Session implements AutoCloseable {
     private S3HttpResponse execute(
             String method, String key, String query, String copySource, byte @Nullable [] body, int acceptedStatus)
             throws IOException {
-        String path = "/" + target.bucket() + (key.isEmpty() ? "" : "/" + key);
+        return check(method, key, exchange(method, headOf(method, key, query, copySource, body), body), acceptedStatus);
+    }
+
+    private String pathOf(String key) {
+        return "/" + target.bucket() + (key.isEmpty() ? "" : "/" + key);
+    }
+
+    private String headOf(String method, String key, String query, String copySource, byte @Nullable [] body) {
+        String path = pathOf(key);
         SigV4Signer.Signed signed = signature.sign(method, path, query, host, copySource);
-        String head = method + " " + path + (query.isEmpty() ? "" : "?" + query) + " HTTP/1.1\r\nHost: " + host
+        return method + " " + path + (query.isEmpty() ? "" : "?" + query) + " HTTP/1.1\r\nHost: " + host
                 + "\r\nUser-Agent: anvil-bench\r\nx-amz-date: " + signed.time() + "\r\nx-amz-content-sha256: "
                 + SigV4Signer.UNSIGNED + (copySource.isEmpty() ? "" : "\r\nx-amz-copy-source: " + copySource)
                 + (target.sessionToken().isEmpty() ? "" : "\r\nx-amz-security-token: " + target.sessionToken())
@@ -113,10 +144,13 @@ final class S3Session implements AutoCloseable {
                 + (body == null && !method.equals("PUT") && !method.equals("POST")
                         ? "\r\n\r\n"
                         : "\r\nContent-Length: " + (body == null ? 0 : body.length) + "\r\n\r\n");
-        S3HttpResponse answer = exchange(method, head, body);
+    }
+
+    private S3HttpResponse check(String method, String key, S3HttpResponse answer, int acceptedStatus)
+            throws IOException {
         if (S3HttpResponse.isFailure(answer.status()) && answer.status() != acceptedStatus) {
             throw new IOException(
-                    method + " " + path + " was answered with HTTP " + answer.status() + " " + answer.text());
+                    method + " " + pathOf(key) + " was answered with HTTP " + answer.status() + " " + answer.text());
         }
         return answer;
     }
@@ -133,14 +167,14 @@ final class S3Session implements AutoCloseable {
                 }
             }
         }
-        return exchangeOn(HttpConnection.open(target.endpoint()), method, head, body);
+        return exchangeOn(connect(new Socket(), BUFFER_BYTES), method, head, body);
     }
 
     private S3HttpResponse exchangeOn(HttpConnection connection, String method, String head, byte @Nullable [] body)
             throws IOException {
         boolean kept = false;
         try {
-            S3HttpResponse answer = connection.exchange(method, head, body);
+            S3HttpResponse answer = connection.exchange(method, head, body, variesContents && method.equals("PUT"));
             kept = answer.keepsConnection();
             return answer;
         } finally {

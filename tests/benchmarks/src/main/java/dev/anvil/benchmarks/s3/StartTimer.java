@@ -47,8 +47,8 @@ record StartTimer(StoreLauncher launcher, ResultTable results) {
     }
 
     static void awaitWritable(StoreProcess store) throws IOException, InterruptedException {
-        secondsUntil(store, S3Session::createBucket, System.nanoTime());
-        secondsUntil(store, StartTimer::put, System.nanoTime());
+        await(store.target(), S3Session::createBucket);
+        await(store.target(), S3Session::writeOnce);
     }
 
     private static void put(S3Session session) throws IOException {
@@ -57,11 +57,17 @@ record StartTimer(StoreLauncher launcher, ResultTable results) {
 
     private static double secondsUntil(StoreProcess store, Request request, long began)
             throws IOException, InterruptedException {
+        await(store.target().withBucket(BUCKET), request);
+        return (System.nanoTime() - began) / 1e9;
+    }
+
+    private static void await(S3BenchmarkCommand.Target target, Request request)
+            throws IOException, InterruptedException {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            try (S3Session session = new S3Session(store.target().withBucket(BUCKET))) {
+            try (S3Session session = new S3Session(target)) {
                 request.send(session);
-                return (System.nanoTime() - began) / 1e9;
+                return;
             } catch (IOException e) {
                 if (System.nanoTime() - end > 0) {
                     throw e;

@@ -24,11 +24,13 @@ final class SteadyState {
     }
 
     private final Duration interval;
+    private final Path proc;
     private final Consumer<String> progress;
     private final ResultTable summary;
     private final LatencyTable latencies;
 
-    SteadyState(List<String> stores, Duration length, Consumer<String> progress) {
+    SteadyState(List<String> stores, Duration length, Path proc, Consumer<String> progress) {
+        this.proc = proc;
         this.interval = length.dividedBy(INTERVALS);
         this.progress = progress;
         this.summary = new ResultTable("Steady state of " + length.toSeconds() + " seconds", stores);
@@ -36,29 +38,21 @@ final class SteadyState {
     }
 
     ResultTable measure(StoreLauncher launcher, String name) throws IOException, InterruptedException {
-        try {
-            if (!name.equals(StoreLauncher.ANVIL)) {
-                StoreProcess rival = launcher.start(name);
-                StartTimer.awaitWritable(rival);
-                return measure(name, rival.target(), launcher.foldersOf(name), () -> Double.NaN);
-            }
-            AnvilProcess anvil = launcher.startAnvil(Map.of("ANVIL_HISTORY_RETENTION", interval.toSeconds() + "s"));
-            launcher.awaitRedundancy(anvil);
-            return measure(
-                    name,
-                    anvil.target(),
-                    launcher.foldersOf(name),
-                    () -> anvil.metric("anvil_storage_drive_live_bytes"));
-        } finally {
-            launcher.remove(name);
-        }
+        StoreProcess store = launcher.startReady(name, Map.of("ANVIL_HISTORY_RETENTION", interval.toSeconds() + "s"));
+        return measure(
+                name,
+                store,
+                launcher.foldersOf(name),
+                () -> store instanceof AnvilProcess anvil
+                        ? anvil.metric("anvil_storage_drive_live_bytes")
+                        : Double.NaN);
     }
 
     /** Loads a store that has no objects yet, and returns a row for each interval. */
-    ResultTable measure(String name, S3BenchmarkCommand.Target target, List<Path> folders, LiveBytes liveBytes)
+    ResultTable measure(String name, StoreProcess store, List<Path> folders, LiveBytes liveBytes)
             throws IOException, InterruptedException {
         ResultTable timeline = new ResultTable(name + " over time", List.of(RATE, DELETED, WAITING, ON_DISK));
-        try (SteadyLoad load = new SteadyLoad(target)) {
+        try (SteadyLoad load = new SteadyLoad(store.target())) {
             load.fill();
             int objects = SteadyLoad.CLIENTS * SteadyLoad.OBJECTS_PER_CLIENT;
             double bytesPerObject = liveBytes.read() / objects;
@@ -67,19 +61,23 @@ final class SteadyState {
             double waiting = 0;
             for (int number = 1; number <= INTERVALS; number++) {
                 progress.accept("steady state: " + name + ", interval " + number + " of " + INTERVALS);
+                ProcessorUse use = new ProcessorUse(proc, store);
                 SteadyLoad.Interval measured = load.awaitInterval(interval);
+                boolean isVoid = use.result().isVoid();
                 double rate = measured.deletions().getTotalCount() / measured.seconds();
                 deleted += measured.deletions().getTotalCount();
                 // The clients continue while the size is read.
                 waiting = Math.clamp(Math.rint(liveBytes.read() / bytesPerObject) - objects, 0.0, (double) deleted);
                 double onDisk = ResourceUsage.mebibytesOnDisk(folders);
                 String row = "after " + ResultTable.number(number * interval.toMillis() / 1e3) + " s";
-                timeline.add(row, RATE, rate);
+                timeline.add(row, RATE, rate, isVoid);
                 timeline.add(row, DELETED, (double) deleted);
                 timeline.add(row, WAITING, waiting);
                 timeline.add(row, ON_DISK, onDisk);
                 if (number > INTERVALS / 2) {
-                    summary.add(RATE + ", second half", name, rate);
+                    summary.add(RATE + ", second half", name, rate, isVoid);
+                }
+                if (number > INTERVALS / 2 && !isVoid) {
                     latencies.add("PUT, second half", name, measured.puts());
                     latencies.add("GET, second half", name, measured.gets());
                     latencies.add("DELETE, second half", name, measured.deletions());

@@ -3,12 +3,14 @@ package dev.anvil.benchmarks.s3;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -17,11 +19,12 @@ final class StoreLauncher {
     static final String ANVIL = "Anvil";
 
     private final String anvil;
-    private final String path;
+    private final Map<String, String> variables = new HashMap<>();
     private final Map<String, String> programs = new LinkedHashMap<>();
     private final Path folder;
     private final List<Path> disks;
     private final Map<String, StoreProcess> running = new HashMap<>();
+    private final List<ModelledDisk> models = new ArrayList<>();
     private boolean closed;
 
     /**
@@ -31,7 +34,7 @@ final class StoreLauncher {
      */
     StoreLauncher(String anvil, String path, List<String> rivals, Path parent, List<Path> disks) throws IOException {
         this.anvil = anvil;
-        this.path = path;
+        variables.put("PATH", path);
         rivals.stream()
                 .filter(program -> RivalStoreProcess.isOnPath(program, path))
                 .forEach(program -> programs.put(RivalStoreProcess.productOf(program), program));
@@ -46,6 +49,33 @@ final class StoreLauncher {
         return List.copyOf(programs.keySet());
     }
 
+    void useClusterNetwork(Duration roundTrip) throws IOException, InterruptedException {
+        variables.put(RivalStoreProcess.NODE_ADDRESS, ClusterNetwork.enter(roundTrip));
+    }
+
+    void useTls() throws IOException, InterruptedException {
+        String address = variables.getOrDefault(RivalStoreProcess.NODE_ADDRESS, "127.0.0.1");
+        variables.putAll(BenchCertificate.create(folder.resolve("certificates"), address));
+    }
+
+    boolean hasRealDisks() {
+        return !disks.isEmpty();
+    }
+
+    /** Mounts modelled disks for the next store. They are removed with it. */
+    synchronized List<DiskModel> mountModels() throws IOException, InterruptedException {
+        for (int number = 1; number <= StoreProcess.DRIVES; number++) {
+            models.add(ModelledDisk.mount(folderOf("disk" + number)));
+        }
+        return models.stream().map(ModelledDisk::model).toList();
+    }
+
+    private List<Path> currentDisks() {
+        return hasRealDisks()
+                ? disks
+                : models.stream().map(ModelledDisk::folder).toList();
+    }
+
     /** Builds Anvil and records the training run of its JVM, so that neither is part of a measurement. */
     synchronized void prepareAnvil() throws IOException, InterruptedException {
         startAnvil(Map.of());
@@ -56,11 +86,31 @@ final class StoreLauncher {
     synchronized StoreProcess start(String name) throws IOException, InterruptedException {
         return name.equals(ANVIL)
                 ? startAnvil(Map.of())
-                : register(name, RivalStoreProcess.start(program(name), path, folderOf(name), drivesOf(name)));
+                : register(name, RivalStoreProcess.start(program(name), variables, folderOf(name), drivesOf(name)));
     }
 
-    synchronized AnvilProcess startAnvil(Map<String, String> settings) throws IOException, InterruptedException {
-        return register(ANVIL, AnvilProcess.start(anvil, folderOf(ANVIL), drivesOf(ANVIL), settings));
+    private synchronized AnvilProcess startAnvil(Map<String, String> settings)
+            throws IOException, InterruptedException {
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(settings);
+        return register(ANVIL, AnvilProcess.start(anvil, folderOf(ANVIL), drivesOf(ANVIL), all));
+    }
+
+    /** Starts the store, and waits until it accepts objects and has its full redundancy. */
+    StoreProcess startReady(String name, Map<String, String> settingsOfAnvil) throws IOException, InterruptedException {
+        StoreProcess store = name.equals(ANVIL) ? startAnvil(settingsOfAnvil) : start(name);
+        awaitRedundancy(store);
+        StartTimer.awaitWritable(store);
+        return store;
+    }
+
+    Optional<RepairableStore> repairable(String name, StoreProcess store) throws IOException {
+        if (store instanceof AnvilProcess instance) {
+            return Optional.of(new RepairableAnvil(instance));
+        }
+        return program(name).equals("minio")
+                ? Optional.of(new RepairableMinio(folderOf(name).resolve("log")))
+                : Optional.empty();
     }
 
     synchronized StoreProcess startEphemeralAnvil() throws IOException, InterruptedException {
@@ -72,13 +122,13 @@ final class StoreLauncher {
         return register(
                 name,
                 name.equals(ANVIL)
-                        ? AnvilProcess.startCluster(anvil, folderOf(name))
-                        : RivalStoreProcess.startCluster(program(name), path, folderOf(name)));
+                        ? AnvilProcess.startCluster(anvil, folderOf(name), variables)
+                        : RivalStoreProcess.startCluster(program(name), variables, folderOf(name)));
     }
 
     /** With separate disks, Anvil copies its catalogue to three of them in the background. */
     void awaitRedundancy(StoreProcess store) throws IOException, InterruptedException {
-        if (!disks.isEmpty() && store instanceof AnvilProcess instance) {
+        if (!currentDisks().isEmpty() && store instanceof AnvilProcess instance) {
             instance.awaitStandbys();
         }
     }
@@ -103,9 +153,9 @@ final class StoreLauncher {
         return folder.resolve(name);
     }
 
-    private List<Path> drivesOf(String name) throws IOException {
+    List<Path> drivesOf(String name) throws IOException {
         List<Path> drives = new ArrayList<>();
-        for (Path disk : disks) {
+        for (Path disk : currentDisks()) {
             drives.add(Files.createDirectories(disk.resolve(name)));
         }
         return drives;
@@ -123,11 +173,17 @@ final class StoreLauncher {
     /** Ends the store and deletes its data. */
     synchronized void remove(String name) throws IOException, InterruptedException {
         StoreProcess store = running.remove(name);
+        models.forEach(disk -> disk.model().setSlowdown(0));
         if (store != null) {
+            store.setPaused(false);
             store.close();
             for (Path data : foldersOf(name)) {
                 StoreProcess.deleteFolder(data);
             }
+        }
+        AnvilProcess.stopAll(anvil, folder.resolve(name));
+        while (!models.isEmpty()) {
+            models.removeLast().unmount();
         }
     }
 
@@ -142,7 +198,8 @@ final class StoreLauncher {
                     problems.accept(name + " cannot be removed: " + e.getMessage());
                 }
             }
-            AnvilProcess.stopAll(anvil, folder.resolve(ANVIL));
+            // A failed start leaves nodes or disks without a running store.
+            remove(ANVIL);
             for (Path root : roots()) {
                 StoreProcess.deleteFolder(root);
             }

@@ -25,6 +25,12 @@ interface StoreProcess {
         processes.forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Pauses or resumes all processes. The exit code of kill is ignored, because some may have ended meanwhile. */
+    default void setPaused(boolean paused) throws IOException, InterruptedException {
+        Object[] ids = processes().stream().map(ProcessHandle::pid).toArray();
+        Shell.run("kill -s " + (paused ? "STOP" : "CONT") + " \"$@\" 2> /dev/null || true", ids);
+    }
+
     /** Shuts the store down as an operator would, and keeps its data. */
     void stop() throws IOException, InterruptedException;
 

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +50,13 @@ final class WorkloadRunner {
         if (load.bytes() > 1 << 30) {
             throw new IllegalArgumentException("objects of more than 1 GiB are not for this benchmark");
         }
-        this.body = new byte[(int) load.bytes()];
-        new SplittableRandom(SEED).nextBytes(body);
+        this.body = content((int) load.bytes());
+    }
+
+    static byte[] content(int bytes) {
+        byte[] content = new byte[bytes];
+        new SplittableRandom(SEED).nextBytes(content);
+        return content;
     }
 
     void prepare(List<Workload> workloads) throws IOException, InterruptedException {
@@ -58,12 +65,6 @@ final class WorkloadRunner {
             printProgress("putting " + load.keys() + " objects first");
             putMissingObjects();
         }
-    }
-
-    /** Keeps the first write to a new bucket out of the measurement, because SeaweedFS creates its volumes then. */
-    void writeOnce() throws IOException {
-        session.put("first", new byte[4 << 10]);
-        session.delete("first");
     }
 
     /** Puts the keys that earlier workloads have not reached in their time. */
@@ -99,6 +100,31 @@ final class WorkloadRunner {
     private long put(int key, SplittableRandom random) throws IOException {
         session.put(key(key), body);
         return body.length;
+    }
+
+    /** Uploads or downloads so many objects, each once. The order is random, so that no read follows the disk. */
+    WorkloadResult runOnce(Workload workload, int objects) throws InterruptedException {
+        List<Integer> keys = new ArrayList<>(IntStream.range(0, nextPut.accumulateAndGet(objects, Math::max))
+                .boxed()
+                .toList());
+        Collections.shuffle(keys, new SplittableRandom(SEED + workload.name().hashCode()));
+        List<byte[]> parts = workload == Workload.multipart ? parts(UPLOADED_PART_BYTES) : List.of();
+        Request request = switch (workload) {
+            case put -> (number, random) -> put(keys.get(number), random);
+            case multipart -> (number, _) -> putInParts(keys.get(number), parts);
+            case get -> (number, _) -> session.get(key(keys.get(number)));
+            default -> throw new IllegalArgumentException(workload + " does not transfer whole objects");
+        };
+        Meter meter = new Meter();
+        long started = System.nanoTime();
+        loop(request, meter, started, Long.MAX_VALUE, objects, workload.name());
+        return meter.result(workload, System.nanoTime() - started);
+    }
+
+    void keepOnly(int objects) throws IOException {
+        while (nextPut.get() > objects) {
+            session.delete(key(nextPut.decrementAndGet()));
+        }
     }
 
     WorkloadResult run(Workload workload) throws IOException, InterruptedException {
@@ -198,7 +224,8 @@ final class WorkloadRunner {
                 for (int key = next.getAndIncrement();
                         key < limit && (end == Long.MAX_VALUE || System.nanoTime() < end);
                         key = next.getAndIncrement()) {
-                    meter.measure(request, key, random);
+                    int current = key;
+                    meter.measure(() -> request.send(current, random));
                 }
             });
         }
@@ -224,16 +251,21 @@ final class WorkloadRunner {
     }
 
     /** The counters of one workload. */
-    private static final class Meter {
+    static final class Meter {
+        /** Returns the number of transferred bytes. */
+        interface Transfer {
+            long run() throws IOException;
+        }
+
         private final ConcurrentHistogram micros = new ConcurrentHistogram(MAX_MICROS, 3);
         private final LongAdder bytes = new LongAdder();
         private final LongAdder failures = new LongAdder();
         private final AtomicReference<@Nullable String> firstFailure = new AtomicReference<>();
 
-        void measure(Request request, int key, SplittableRandom random) {
+        void measure(Transfer transfer) {
             long before = System.nanoTime();
             try {
-                bytes.add(request.send(key, random));
+                bytes.add(transfer.run());
                 micros.recordValue(Math.min(MAX_MICROS, (System.nanoTime() - before) / 1_000));
             } catch (IOException e) {
                 failures.increment();

@@ -8,16 +8,15 @@ cd "$folder" || exit
 mkdir drive1 drive2
 case $program in
     minio)
-        # In a container, MinIO refuses peers at 127.0.0.1.
-        host=$(hostname -I | cut -d " " -f 1)
         set --
         for node in 0 1 2; do
-            url=http://${host:-127.0.0.1}:$((port - own + node))$cluster/node$node
+            url=http${BENCH_CERTIFICATES:+s}://$BENCH_NODE_ADDRESS:$((port - own + node))$cluster/node$node
             set -- "$@" "$url/drive1" "$url/drive2"
         done
         # MINIO_CI_CD permits drives that are folders of the system's disk.
         exec env MINIO_ROOT_USER="$key" MINIO_ROOT_PASSWORD="$secret" MINIO_CI_CD=on MINIO_BROWSER=off MINIO_UPDATE=off \
-            MINIO_STORAGE_CLASS_STANDARD=EC:2 minio server --address ":$port" "$@"
+            MINIO_STORAGE_CLASS_STANDARD=EC:2 minio server --address ":$port" \
+            --certs-dir "${BENCH_CERTIFICATES:-$folder/certificates}" "$@"
         ;;
     garage)
         cat >garage.toml <<END
@@ -27,8 +26,8 @@ db_engine = "lmdb"
 metadata_fsync = true
 data_fsync = true
 replication_factor = 3
-rpc_bind_addr = "127.0.0.1:$((port + 3))"
-rpc_public_addr = "127.0.0.1:$((port + 3))"
+rpc_bind_addr = "$BENCH_NODE_ADDRESS:$((port + 3))"
+rpc_public_addr = "$BENCH_NODE_ADDRESS:$((port + 3))"
 rpc_secret = "$secret"
 [s3_api]
 s3_region = "us-east-1"

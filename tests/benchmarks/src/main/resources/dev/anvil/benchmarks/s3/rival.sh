@@ -12,7 +12,8 @@ case $program in
     minio)
         # MINIO_CI_CD permits drives that are folders of the system's disk.
         exec env MINIO_ROOT_USER="$key" MINIO_ROOT_PASSWORD="$secret" MINIO_CI_CD=on MINIO_BROWSER=off MINIO_UPDATE=off \
-            MINIO_STORAGE_CLASS_STANDARD=EC:2 minio server --address "127.0.0.1:$port" "$@"
+            MINIO_STORAGE_CLASS_STANDARD=EC:2 minio server --address "127.0.0.1:$port" \
+            --certs-dir "${BENCH_CERTIFICATES:-$folder/certificates}" "$@"
         ;;
     rustfs)
         exec env RUSTFS_ACCESS_KEY="$key" RUSTFS_SECRET_KEY="$secret" RUSTFS_UNSAFE_BYPASS_DISK_CHECK=true \
@@ -27,7 +28,7 @@ END
         # Without -fsync, SeaweedFS acknowledges writes that are only in memory.
         $configured || until echo "fs.configure -locationPrefix=/buckets/ -fsync=true -apply" |
             weed shell -master=127.0.0.1:9333 -filer=127.0.0.1:8888 | grep fsync; do sleep 1; done &
-        exec weed server -ip=127.0.0.1 -dir="$(IFS=,; echo "$*")" -master.volumeSizeLimitMB=1024 \
+        exec weed server -ip=127.0.0.1 -dir="$(IFS=,; echo "$*")" -master.volumeSizeLimitMB=1024 -volume.max=32 \
             -volume.preStopSeconds=0 -s3 -s3.port="$port" -s3.config=s3.json
         ;;
     garage)

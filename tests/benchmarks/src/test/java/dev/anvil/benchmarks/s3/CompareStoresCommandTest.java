@@ -35,6 +35,9 @@ class CompareStoresCommandTest {
     private final Set<Integer> keysAtListings = ConcurrentHashMap.newKeySet();
     private volatile Duration putDuration = Duration.ZERO;
     private volatile boolean reclaims;
+    private volatile boolean closesConnections;
+    private volatile boolean hasForeignLoad;
+    private long foreignTicks;
     private HttpServer store;
 
     @TempDir
@@ -65,9 +68,20 @@ class CompareStoresCommandTest {
             } else if (method.equals("DELETE") && reclaims) {
                 keys.remove(exchange.getRequestURI().getPath());
             }
+            if (closesConnections) {
+                exchange.getResponseHeaders().set("Connection", "close");
+            }
+            if (hasForeignLoad && method.equals("HEAD")) {
+                addForeignLoad();
+            }
             exchange.getRequestBody().readAllBytes();
             exchange.sendResponseHeaders(200, -1);
         }
+    }
+
+    private synchronized void addForeignLoad() throws IOException {
+        foreignTicks += 100;
+        Files.writeString(folder.resolve("stat"), "cpu  " + foreignTicks + " 0 0 0 0 0 0 0");
     }
 
     private Path instance(String name) throws IOException {
@@ -80,7 +94,7 @@ class CompareStoresCommandTest {
     }
 
     private int compare(String path, Path... instances) {
-        return new CommandLine(new CompareStoresCommand(path, "anvil"))
+        return new CommandLine(new CompareStoresCommand(path, "anvil", folder))
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(
@@ -111,10 +125,43 @@ class CompareStoresCommandTest {
     }
 
     @Test
+    @RunsIn(Level.LATENCY)
+    void aRoundWithForeignLoadIsVoid() throws IOException {
+        hasForeignLoad = true;
+
+        compare("", instance("ours"), instance("another"));
+
+        assertThat(out.toString().replaceAll(" +", " ").replace('|', ';'))
+                .containsPattern("; HEAD 4 KiB, 32 clients( ; void: [0-9.,]+){2} ; void ;")
+                .doesNotContain("Milliseconds");
+        assertThat(err.toString()).contains("(void: foreign load took 100 % of the processors)");
+    }
+
+    @Test
+    void anIdleClientIsServedOnlyIfItsConnectionStaysOpen() throws Exception {
+        ClientComparison clients = new ClientComparison(
+                List.of(
+                        new ClientComparison.Scenario(ClientCrowd.Kind.BURST, 20),
+                        new ClientComparison.Scenario(ClientCrowd.Kind.IDLE, 20)),
+                Duration.ofMillis(40),
+                List.of("keeps", "closes"),
+                folder,
+                err::write);
+
+        clients.measure("keeps", AnvilProcess.running(instance("keeps")));
+        closesConnections = true;
+        clients.measure("closes", AnvilProcess.running(instance("closes")));
+
+        assertThat(clients.markdown().replaceAll(" +", " "))
+                .contains("| a burst of 20 small GETs | 20 | 20 |", "| 20 idle connections | 20 | 0 |")
+                .contains("| beside 20 idle connections: ms, 99th percentile |", "| MiB of memory at most |");
+    }
+
+    @Test
     void aStoreWithSlowPutsListsAsManyKeysAsOthers() throws IOException {
         // With 32 clients, at most 1,600 puts fit into the second.
         putDuration = Duration.ofMillis(20);
-        int exitCode = new CommandLine(new CompareStoresCommand("", "anvil"))
+        int exitCode = new CommandLine(new CompareStoresCommand("", "anvil", folder))
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(
@@ -145,15 +192,17 @@ class CompareStoresCommandTest {
     }
 
     private ResultTable steadyState() throws Exception {
-        S3BenchmarkCommand.Target target =
-                AnvilProcess.running(instance("ours")).target();
-        return new SteadyState(List.of("ours"), Duration.ofSeconds(1), err::write)
-                .measure("ours", target, List.of(folder), () -> 3.0 * SteadyLoad.OBJECT_BYTES * keys.size());
+        return new SteadyState(List.of("ours"), Duration.ofSeconds(1), folder, err::write)
+                .measure(
+                        "ours",
+                        AnvilProcess.running(instance("ours")),
+                        List.of(folder),
+                        () -> 3.0 * SteadyLoad.OBJECT_BYTES * keys.size());
     }
 
     @Test
     void refusesToKillANodeOfARunningInstance() throws IOException {
-        int exitCode = new CommandLine(new CompareStoresCommand("", "anvil"))
+        int exitCode = new CommandLine(new CompareStoresCommand("", "anvil", folder))
                 .setErr(new PrintWriter(err))
                 .execute("--cluster", "--data=" + instance("ours"));
 
