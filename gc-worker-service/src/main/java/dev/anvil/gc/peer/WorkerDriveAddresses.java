@@ -17,6 +17,11 @@ record WorkerDriveAddresses(Supplier<ClusterView> view) implements DriveAddresse
     }
 
     @Override
+    public boolean isSlow(DriveId drive) {
+        return view.get().isSlow(drive);
+    }
+
+    @Override
     public boolean isUp(DriveId drive) {
         return answeringNode(drive)
                 .filter(node -> node.state() != NodeState.SUSPECT)

@@ -18,6 +18,7 @@ import dev.anvil.gc.audit.DrivesInUseReporter;
 import dev.anvil.gc.blob.DecommissionedDrives;
 import dev.anvil.gc.lease.TaskQueueClient;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -103,7 +104,7 @@ class WorkerPeerConfiguration {
                 addresses,
                 BlobIoSettings.DEFAULT,
                 buffers,
-                () -> Optional.of(catalogueStamp.notOlderThan(MAX_STAMP_AGE)));
+                () -> Optional.of(catalogueStamp.notOlderThan(MAX_STAMP_AGE))).at(Urgency.BACKGROUND);
     }
 
     @Bean
@@ -122,7 +123,7 @@ class WorkerPeerConfiguration {
 
     @Bean
     BlobIo blobIo(DrivesClient drives, ErasureCoding coding, BufferPool buffers, InstantSource clock) {
-        return new BlobIo(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
+        return new BlobIo(drives, coding, BlobIoSettings.DEFAULT, buffers, clock).at(Urgency.BACKGROUND);
     }
 
     @Bean

@@ -1,6 +1,8 @@
 package dev.anvil.blob;
 
 import dev.anvil.erasure.ErasureCoding;
+import dev.anvil.model.Urgency;
+import java.time.Duration;
 import java.time.InstantSource;
 
 /**
@@ -8,11 +10,15 @@ import java.time.InstantSource;
  * drives serve all reads.
  */
 public final class BlobIo {
+    /** Nodes delay background reads on purpose, and reading other shards instead would only add load. */
+    private static final Duration BACKGROUND_HEDGE = Duration.ofSeconds(2);
+
     private final BlobWriter writer;
     private final BlobReader reader;
     private final BlobRepairer repairer;
     private final BlobRewriter rewriter;
-    private final BlobIoStatistics statistics = new BlobIoStatistics();
+    private final BlobIoContext context;
+    private final InstantSource clock;
 
     /** @param buffers the buffer pool, which is shared with the drives */
     public BlobIo(
@@ -21,12 +27,27 @@ public final class BlobIo {
             BlobIoSettings settings,
             BufferPool buffers,
             InstantSource clock) {
-        BlobIoContext context = new BlobIoContext(
+        this(drives, coding, settings, buffers, clock, Urgency.CLIENT, new BlobIoStatistics());
+    }
+
+    private BlobIo(
+            DrivesClient drives,
+            ErasureCoding coding,
+            BlobIoSettings settings,
+            BufferPool buffers,
+            InstantSource clock,
+            Urgency urgency,
+            BlobIoStatistics statistics) {
+        this.clock = clock;
+        this.context = new BlobIoContext(
                 drives,
                 coding,
                 settings,
                 buffers,
-                new HedgeDelay(settings.minHedge(), settings.maxHedge()),
+                urgency,
+                urgency == Urgency.CLIENT
+                        ? new HedgeDelay(settings.minHedge(), settings.maxHedge())
+                        : new HedgeDelay(BACKGROUND_HEDGE, BACKGROUND_HEDGE),
                 new HedgeBudget(),
                 new SlowDriveTracker(),
                 new HangingDrives(drives),
@@ -35,6 +56,13 @@ public final class BlobIo {
         this.writer = new BlobWriter(context, reader);
         this.repairer = new StripedRepairer(context, clock);
         this.rewriter = new StripedRewriter(reader, writer, context, clock);
+    }
+
+    /** Creates an instance whose calls have this urgency. It shares the buffers and the statistics. */
+    public BlobIo at(Urgency urgency) {
+        DrivesClient drives = context.drives().at(urgency);
+        return new BlobIo(
+                drives, context.coding(), context.settings(), context.buffers(), clock, urgency, statistics());
     }
 
     public BlobWriter writer() {
@@ -54,6 +82,6 @@ public final class BlobIo {
     }
 
     public BlobIoStatistics statistics() {
-        return statistics;
+        return context.statistics();
     }
 }

@@ -2,12 +2,23 @@ package dev.anvil.blob;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Access to all drives of the region. Thread-safe. */
 public interface DrivesClient {
+    /** Returns a client whose calls have this urgency. Nodes delay each of them by a few seconds at most. */
+    default DrivesClient at(Urgency urgency) {
+        return this;
+    }
+
+    /** Whether the drive works, but its node has found it much slower than its peers. */
+    default boolean isSlow(DriveId drive) {
+        return false;
+    }
+
     /**
      * Whether the drive is expected to respond: false if it is known to be down or has just failed repeatedly. This is
      * only a hint for the order in which drives are tried and for timeouts.

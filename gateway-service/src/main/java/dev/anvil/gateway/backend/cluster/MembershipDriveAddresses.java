@@ -31,6 +31,11 @@ public final class MembershipDriveAddresses implements DriveAddresses {
     }
 
     @Override
+    public boolean isSlow(DriveId drive) {
+        return view.get().isSlow(drive);
+    }
+
+    @Override
     public boolean isUp(DriveId drive) {
         return placement
                 .current()

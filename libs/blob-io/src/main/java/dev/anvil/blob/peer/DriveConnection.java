@@ -9,12 +9,15 @@ import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
+import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DeleteShardsRequest;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -39,6 +42,7 @@ final class DriveConnection {
     private final DriveId drive;
     private final HostPort address;
     private final ManagedChannel channel;
+    private final Channel calls;
     private final DriveMethodDescriptors methods;
     private final Supplier<Optional<CatalogueStamp>> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
@@ -50,11 +54,13 @@ final class DriveConnection {
             DriveId drive,
             HostPort address,
             ManagedChannel channel,
+            Urgency urgency,
             DriveMethodDescriptors methods,
             Supplier<Optional<CatalogueStamp>> catalogue) {
         this.drive = drive;
         this.address = address;
         this.channel = channel;
+        this.calls = UrgencyHeader.attach(urgency, channel);
         this.methods = methods;
         this.catalogue = catalogue;
         this.circuitBreaker = new DriveCircuitBreaker(drive, address);
@@ -118,7 +124,7 @@ final class DriveConnection {
     private void start(DriveWriteStream newStream) {
         Context previous = Context.ROOT.attach();
         try {
-            newStream.start(channel.newCall(methods.writeShards(), DriveWriteStream.OPTIONS));
+            newStream.start(calls.newCall(methods.writeShards(), DriveWriteStream.OPTIONS));
         } finally {
             Context.ROOT.detach(previous);
         }
@@ -127,7 +133,7 @@ final class DriveConnection {
     ShardRead read(ShardUnitRange range, ShardRead.Listener listener) {
         resetBackoff();
         GrpcShardRead read = new GrpcShardRead(drive, range, catalogue.get(), listener, circuitBreaker);
-        read.start(channel.newCall(methods.readShard(), CallOptions.DEFAULT));
+        read.start(calls.newCall(methods.readShard(), CallOptions.DEFAULT));
         return read;
     }
 
@@ -144,7 +150,7 @@ final class DriveConnection {
                 }
                 var _ = addresses.awaitWhileUp(
                         drive,
-                        ShardServiceGrpc.newFutureStub(channel)
+                        ShardServiceGrpc.newFutureStub(calls)
                                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                                 .deleteShards(request.build()));
             }

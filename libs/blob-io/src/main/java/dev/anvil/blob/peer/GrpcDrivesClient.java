@@ -13,6 +13,7 @@ import dev.anvil.blob.ShardWriter;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
@@ -33,6 +34,10 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final Supplier<Optional<CatalogueStamp>> catalogue;
     private final Map<DriveId, DriveConnection> links = new ConcurrentHashMap<>();
     private final NodeProbes probes = new NodeProbes();
+    private final Urgency urgency;
+
+    /** Each urgency has its own connections, because a delayed write holds up the others of its stream. */
+    private final Map<Urgency, GrpcDrivesClient> derived = new ConcurrentHashMap<>();
 
     /**
      * @param buffers the pool to which readers of these drives return their buffers
@@ -51,6 +56,27 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         this.writeTimeout = settings.writeTimeout();
         this.remoteMethods = DriveMethodDescriptors.of(buffers, false);
         this.localMethods = DriveMethodDescriptors.of(buffers, true);
+        this.urgency = Urgency.CLIENT;
+    }
+
+    private GrpcDrivesClient(GrpcDrivesClient parent, Urgency urgency) {
+        this.channels = parent.channels;
+        this.addresses = parent.addresses;
+        this.catalogue = parent.catalogue;
+        this.writeTimeout = parent.writeTimeout;
+        this.remoteMethods = parent.remoteMethods;
+        this.localMethods = parent.localMethods;
+        this.urgency = urgency;
+    }
+
+    @Override
+    public DrivesClient at(Urgency wanted) {
+        return wanted == urgency ? this : derived.computeIfAbsent(wanted, _ -> new GrpcDrivesClient(this, wanted));
+    }
+
+    @Override
+    public boolean isSlow(DriveId drive) {
+        return addresses.isSlow(drive);
     }
 
     @Override
@@ -128,7 +154,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
                 old.close();
             }
             DriveMethodDescriptors methods = channels.isLocal(address) ? localMethods : remoteMethods;
-            return new DriveConnection(drive, address, channels.openForData(address), methods, catalogue);
+            return new DriveConnection(drive, address, channels.openForData(address), urgency, methods, catalogue);
         });
     }
 
@@ -136,6 +162,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     public void close() {
         links.values().forEach(DriveConnection::close);
         links.clear();
+        derived.values().forEach(GrpcDrivesClient::close);
     }
 
     /** A read that failed before it started. */

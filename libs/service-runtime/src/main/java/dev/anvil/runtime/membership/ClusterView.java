@@ -87,6 +87,16 @@ public record ClusterView(
         return givenUp.contains(drive) && !nodesByDrive.containsKey(drive);
     }
 
+    public boolean isSlow(DriveId id) {
+        NodeView node = nodesByDrive.get(id);
+        for (DriveView drive : node == null ? List.<DriveView>of() : node.drives()) {
+            if (drive.slow() && drive.id().equals(id)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public Optional<NodeView> nodeOf(DriveId drive) {
         return Optional.ofNullable(nodesByDrive.get(drive));
     }

@@ -7,6 +7,8 @@ import java.util.Optional;
  * A drive as announced by its node. A drive that is not writable still serves reads.
  *
  * @param diskId equal for drives on the same disk, or {@link #UNKNOWN_DISK}
+ * @param latencyMicros how long the disk needs to flush a block; 0 if that was not measured
+ * @param slow whether the disk is much slower than its peers
  */
 public record DriveView(
         DriveId id,
@@ -16,7 +18,9 @@ public record DriveView(
         boolean readable,
         long diskId,
         Space space,
-        Details details) {
+        Details details,
+        long latencyMicros,
+        boolean slow) {
     public static final long UNKNOWN_DISK = 0;
 
     /** A drive copies a segment to gain less than this part of it only until it has room for one segment. */
@@ -69,6 +73,19 @@ public record DriveView(
         }
     }
 
+    /** For a drive whose speed is not known. */
+    public DriveView(
+            DriveId id,
+            long capacityBytes,
+            long usedBytes,
+            boolean writable,
+            boolean readable,
+            long diskId,
+            Space space,
+            Details details) {
+        this(id, capacityBytes, usedBytes, writable, readable, diskId, space, details, 0, false);
+    }
+
     /** For a drive that has its file system to itself. */
     public DriveView(DriveId id, long capacityBytes, long usedBytes, boolean writable, boolean readable) {
         this(
@@ -112,7 +129,7 @@ public record DriveView(
     }
 
     public DriveView asReadOnly() {
-        return new DriveView(id, capacityBytes, usedBytes, false, readable, diskId, space, details);
+        return new DriveView(id, capacityBytes, usedBytes, false, readable, diskId, space, details, latencyMicros, slow);
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
@@ -125,6 +142,8 @@ public record DriveView(
                 other.readable,
                 other.diskId,
                 space,
-                other.details));
+                other.details,
+                latencyMicros,
+                other.slow));
     }
 }

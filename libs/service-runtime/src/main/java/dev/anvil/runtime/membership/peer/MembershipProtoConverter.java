@@ -119,6 +119,8 @@ public final class MembershipProtoConverter {
                 .setDevice(drive.details().device())
                 .setProblem(drive.details().problem())
                 .setLoading(drive.details().loading())
+                .setLatencyMicros(drive.latencyMicros())
+                .setSlow(drive.slow())
                 .setReplacedDriveId(
                         drive.details().replaced().map(DriveId::toString).orElse(""))
                 .build();
@@ -141,7 +143,9 @@ public final class MembershipProtoConverter {
                         Optional.of(drive.getReplacedDriveId())
                                 .filter(id -> !id.isEmpty())
                                 .map(DriveId::parse),
-                        drive.getLoading()));
+                        drive.getLoading()),
+                drive.getLatencyMicros(),
+                drive.getSlow());
     }
 
     public static Role role(NodeRole role) {
