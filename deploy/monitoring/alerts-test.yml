@@ -189,6 +189,16 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilDriveFailed",alertstate="firing",severity="critical",drive="d1",instance="s1"}'
             value: 1
+  - name: AnvilDriveSlow
+    interval: 1m
+    input_series:
+      - { series: "anvil_storage_drive_slow{drive=\"d1\",instance=\"s1\"}", values: "0 0 1 1" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilDriveSlow",alertstate="firing"}
+        eval_time: 3m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilDriveSlow",alertstate="firing",severity="warning",drive="d1",instance="s1"}'
+            value: 1
   - name: AnvilDriveCorruption
     interval: 1m
     input_series:

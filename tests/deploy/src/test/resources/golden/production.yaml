@@ -2470,6 +2470,14 @@ spec:
             summary: "Drive {{ $labels.drive }} on {{ $labels.instance }} has failed"
             description: "After an I/O error no more shards are written to it."
             runbook: docs/operations/monitoring.md#anvildrivefailed
+        - alert: AnvilDriveSlow
+          expr: anvil_storage_drive_slow == 1
+          for: 0m
+          labels: { severity: warning }
+          annotations:
+            summary: "Drive {{ $labels.drive }} on {{ $labels.instance }} is much slower than its peers"
+            description: "Requests avoid it where that costs no redundancy."
+            runbook: docs/operations/monitoring.md#anvildriveslow
         - alert: AnvilDriveCorruption
           expr: increase(anvil_storage_drive_corruptions[1h]) > 0
           for: 0m

@@ -119,7 +119,7 @@ final class DriveCommands {
         String problem = "no node has it, but objects have shards on it";
         return server.nodes().listLostDrives(ListLostDrivesRequest.getDefaultInstance()).getDriveIdsList().stream()
                 .map(id -> new ListedDrive(
-                        "", "", new NodeInfo.Drive(id, "", "", id, NodeInfo.State.LOST, problem, 0, 0, 0)))
+                        "", "", new NodeInfo.Drive(id, "", "", id, NodeInfo.State.LOST, problem, 0, 0, 0, false)))
                 .toList();
     }
 

@@ -100,11 +100,12 @@ class WorkerPeerConfiguration {
     DrivesClient drives(
             ServiceChannelFactory channels, DriveAddresses addresses, BufferPool buffers, StampCache catalogueStamp) {
         return new GrpcDrivesClient(
-                channels,
-                addresses,
-                BlobIoSettings.DEFAULT,
-                buffers,
-                () -> Optional.of(catalogueStamp.notOlderThan(MAX_STAMP_AGE))).at(Urgency.BACKGROUND);
+                        channels,
+                        addresses,
+                        BlobIoSettings.DEFAULT,
+                        buffers,
+                        () -> Optional.of(catalogueStamp.notOlderThan(MAX_STAMP_AGE)))
+                .at(Urgency.BACKGROUND);
     }
 
     @Bean

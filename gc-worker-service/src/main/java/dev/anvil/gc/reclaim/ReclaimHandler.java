@@ -40,7 +40,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class ReclaimHandler implements TaskBatchHandler {
-    private static final Duration DRIVE_TIMEOUT = Duration.ofSeconds(10);
+    /** The disk may have to spin up, and the call waits for its turn. */
+    private static final Duration DRIVE_TIMEOUT = Duration.ofSeconds(30);
 
     private final BlobCatalogue catalogue;
     private final DrivesClient drives;

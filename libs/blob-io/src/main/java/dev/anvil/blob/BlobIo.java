@@ -44,7 +44,6 @@ public final class BlobIo {
                 coding,
                 settings,
                 buffers,
-                urgency,
                 urgency == Urgency.CLIENT
                         ? new HedgeDelay(settings.minHedge(), settings.maxHedge())
                         : new HedgeDelay(BACKGROUND_HEDGE, BACKGROUND_HEDGE),

@@ -2,7 +2,6 @@ package dev.anvil.blob;
 
 import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.model.DriveId;
-import dev.anvil.model.Urgency;
 import java.time.Duration;
 
 /** The components that all reads and writes share. */
@@ -11,7 +10,6 @@ record BlobIoContext(
         ErasureCoding coding,
         BlobIoSettings settings,
         BufferPool buffers,
-        Urgency urgency,
         HedgeDelay hedgeDelay,
         HedgeBudget hedgeBudget,
         SlowDriveTracker slowDrives,

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param unitBytes the size of a unit in new blobs; a stripe has as many units as the scheme has data units
  * @param smallBytes the size up to which a blob is stored as whole copies
  * @param hangTimeout how long a drive may be silent before a write that can do without it gives up on it
- * @param writeTimeout how long a drive may block a write before its shard is abandoned
+ * @param writeTimeout how long a drive may block a write before its shard is abandoned; it may have to spin up
  * @param sealTimeout how long a drive may take to make a shard durable
  * @param suspectTimeout replaces {@code hangTimeout} for a drive whose node membership suspects
  * @param readTimeout how long a read may wait for its next stripe if no other shard can help
@@ -35,7 +35,7 @@ public record BlobIoSettings(
             256 * 1024,
             64 * 1024,
             Duration.ofSeconds(5),
-            Duration.ofSeconds(15),
+            Duration.ofSeconds(20),
             Duration.ofSeconds(30),
             Duration.ofSeconds(1),
             Duration.ofSeconds(30),

@@ -106,7 +106,10 @@ final class BlobWrite implements AutoCloseable {
     /** Sends the last bytes without changing them, and waits until each shard is durable or has failed. */
     void finish(byte[] data, int count) {
         int offset = sendWholeStripes(data, count);
-        if (offset < count) {
+        if (offset > 0 && count + scheme.data() > data.length && offset < count) {
+            // The array was made for a wider stripe, and has no room for the padding of this one.
+            sendStripe(Arrays.copyOfRange(data, offset, count + scheme.data()), 0, count - offset, true);
+        } else if (offset < count) {
             // A short stripe is sealed in the same message.
             sendStripe(data, offset, count - offset, true);
         } else {

@@ -21,6 +21,7 @@ final class SourceCandidates {
             if (shard != null && !excluded.contains(slot)) {
                 boolean isPreferred = context.drives().isLikelyReachable(shard.drive())
                         && !context.drives().isSuspect(shard.drive())
+                        && !context.drives().isSlow(shard.drive())
                         && context.slowDrives().mayBePreferred(shard.drive());
                 (isPreferred ? preferred : fallbacks).add(new ShardSource(context, slot, shard, arrivals));
             }

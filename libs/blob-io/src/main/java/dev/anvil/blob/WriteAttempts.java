@@ -134,6 +134,10 @@ final class WriteAttempts implements BlobWrite.Supervisor {
                 ? preferred.forRemainingNodes(drivesPerNode(available))
                 : preferred;
         WritePlan plan = WritePlan.of(scheme, available, context.drives()::nodeOf);
+        WritePlan faster = plan.avoiding(context.drives()::isSlow, available, context.drives()::nodeOf);
+        if (!faster.equals(plan) && isSufficient(faster)) {
+            plan = faster;
+        }
         return small ? plan.asCopies() : plan;
     }
 

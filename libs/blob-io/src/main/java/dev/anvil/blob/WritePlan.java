@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The scheme of a new blob and the drives of its shards.
@@ -39,6 +41,32 @@ public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
     /** Returns the plan for a small blob. */
     public WritePlan asCopies() {
         return onFirstOf(drives, scheme.asCopies());
+    }
+
+    /**
+     * Replaces each slow drive by another one of its node, or else leaves it out together with one data shard. The
+     * parity stays and no node gains a shard, so the blob survives every failure that it would survive with this plan.
+     */
+    WritePlan avoiding(Predicate<DriveId> isSlow, List<DriveId> available, Function<DriveId, ?> nodeOf) {
+        List<DriveId> chosen = new ArrayList<>(drives);
+        int data = scheme.data();
+        for (DriveId drive : drives) {
+            if (!isSlow.test(drive)) {
+                continue;
+            }
+            Optional<DriveId> substitute = available.stream()
+                    .filter(other -> !chosen.contains(other) && !isSlow.test(other))
+                    .filter(other -> nodeOf.apply(other).equals(nodeOf.apply(drive)))
+                    .findFirst();
+            if (substitute.isPresent()) {
+                chosen.set(chosen.indexOf(drive), substitute.get());
+            } else if (2 * (data - 1) >= scheme.data()) {
+                // A stripe of less than half the width would waste too much space.
+                chosen.remove(drive);
+                data--;
+            }
+        }
+        return new WritePlan(new RedundancyScheme(data, scheme.parity()), chosen);
     }
 
     private static WritePlan onFirstOf(List<DriveId> drives, RedundancyScheme scheme) {

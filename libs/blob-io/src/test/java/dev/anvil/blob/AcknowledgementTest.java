@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,38 @@ final class AcknowledgementTest extends OnFakeDrives {
     private final List<DriveId> all = new ArrayList<>();
     private BlobIo blobs = givingUpAfter(NEVER);
     private int minNodes = 1;
+
+    @ParameterizedTest
+    @CsvSource({"1, 4, 1, 2", "1, 6, 3, 2", "1, 7, 4, 2", "3, 2, 3, 2", "3, 3, 4, 2", "1, 12, 7, 4", "3, 4, 7, 4"})
+    void slowDriveIsAvoidedWithoutLossOfRedundancy(int nodes, int perNode, int data, int parity) throws IOException {
+        addNodes(IntStream.generate(() -> perNode).limit(nodes).toArray());
+        drive(1).slow = true;
+        for (int length : List.of(SMALL, UNIT, ONE_STRIPE, 4 * UNIT - 1, 4 * UNIT, 8 * UNIT - 1, 8 * UNIT, LARGE)) {
+            BlobLayout blob = put(length);
+            assertThat(spareShards(blob)).isEqualTo(parity);
+            if (nodes > 1) {
+                assertSurvivesANode(blob);
+            }
+        }
+        assertThat(put(LARGE).scheme()).isEqualTo(new RedundancyScheme(data, parity));
+        assertThat(drive(1).sealed).isEmpty();
+    }
+
+    @Test
+    void shortLastStripeIsPaddedAlthoughItEndsWithTheBuffer() throws IOException {
+        addNodes(12);
+        all.subList(0, 2).forEach(id -> drives.get(id).slow = true);
+        assertThat(put(8 * UNIT - 1).scheme()).isEqualTo(new RedundancyScheme(6, 4));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void slowDriveThatRedundancyNeedsIsWrittenButNotRead(int copies) throws IOException {
+        addNodes(copies);
+        drive(0).slow = true;
+        assertThat(put(LARGE).shards()).hasSize(copies);
+        assertThat(drive(0).reads).isZero();
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {SMALL, ONE_STRIPE, LARGE})

@@ -41,6 +41,7 @@ final class FakeDrives implements DrivesClient {
         volatile Trouble trouble = Trouble.NONE;
         volatile boolean promising = true;
         volatile boolean suspect;
+        volatile boolean slow;
         volatile int node;
         volatile int reads;
         volatile int largestCredit;
@@ -87,6 +88,11 @@ final class FakeDrives implements DrivesClient {
     @Override
     public boolean isSuspect(DriveId drive) {
         return get(drive).suspect;
+    }
+
+    @Override
+    public boolean isSlow(DriveId drive) {
+        return get(drive).slow;
     }
 
     @Override

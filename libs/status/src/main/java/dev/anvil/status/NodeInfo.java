@@ -90,7 +90,8 @@ public record NodeInfo(
             String problem,
             long capacityBytes,
             long usedBytes,
-            long freeBytes) {
+            long freeBytes,
+            boolean slow) {
 
         private static final Set<State> READABLE = Set.of(State.UP, State.SUSPECT, State.READ_ONLY, State.DRAINING);
 
@@ -103,10 +104,13 @@ public record NodeInfo(
                     drive.getDevice(),
                     drive.getDiskId() == 0 ? drive.getDriveId() : Long.toHexString(drive.getDiskId()),
                     !drive.getReadable() ? absent : unreachable ? State.UNREACHABLE : usable,
-                    drive.getProblem(),
+                    drive.getProblem().isEmpty() && drive.getSlow()
+                            ? "the disk is much slower than its peers"
+                            : drive.getProblem(),
                     drive.getCapacityBytes(),
                     drive.getUsedBytes(),
-                    drive.getWritable() ? drive.getUsableBytes() : 0);
+                    drive.getWritable() ? drive.getUsableBytes() : 0,
+                    drive.getSlow());
         }
 
         /** Returns the folder, or else the id. */
@@ -144,7 +148,17 @@ public record NodeInfo(
             boolean keepsState = nodeState == State.UP || (isAbsent && READABLE.contains(nodeState));
             return keepsState
                     ? this
-                    : new Drive(driveId, folder, device, disk, nodeState, problem, capacityBytes, usedBytes, freeBytes);
+                    : new Drive(
+                            driveId,
+                            folder,
+                            device,
+                            disk,
+                            nodeState,
+                            problem,
+                            capacityBytes,
+                            usedBytes,
+                            freeBytes,
+                            slow);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.anvil.storage.drive;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.DriveStatus;
+import dev.anvil.storage.engine.disk.DiskBudget;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -31,6 +33,12 @@ final class DriveMeters implements MeterBinder {
             if (!opened.add(open.id())) {
                 continue;
             }
+            loadGauge(registry, open.id(), "anvil.storage.drive.queue", DiskBudget.Load::queue);
+            loadGauge(
+                    registry,
+                    open.id(),
+                    "anvil.storage.drive.latency.seconds",
+                    load -> load.latency().toNanos() / 1e9);
             gauge(registry, open, "anvil.storage.drive.shards", DriveStatus::shards);
             gauge(registry, open, "anvil.storage.drive.live.bytes", DriveStatus::liveBytes);
             gauge(registry, open, "anvil.storage.drive.used.bytes", DriveStatus::usedBytes);
@@ -56,6 +64,11 @@ final class DriveMeters implements MeterBinder {
             if (known.add(id)) {
                 stateGauge(registry, id, "anvil.storage.drive.failed", drive -> drive.hasFailed() ? 1 : 0);
                 stateGauge(registry, id, "anvil.storage.drive.loaded.ratio", DriveMeters::loadedRatio);
+                stateGauge(
+                        registry,
+                        id,
+                        "anvil.storage.drive.slow",
+                        _ -> drives.speedOf(id).slow() ? 1 : 0);
             }
         }
     }
@@ -78,16 +91,20 @@ final class DriveMeters implements MeterBinder {
     }
 
     private void gauge(MeterRegistry registry, LocalDrive.Open open, String name, ToDoubleFunction<DriveStatus> value) {
-        // Looks up the drive by id, because reopening a failed drive creates a new object.
-        DriveId id = open.id();
-        Gauge.builder(
-                        name,
-                        drives,
-                        localDrives -> localDrives
-                                .find(id)
-                                .map(drive -> value.applyAsDouble(drive.status()))
-                                .orElse(Double.NaN))
-                .tag("drive", open.id().toString())
-                .register(registry);
+        openGauge(registry, open.id(), name, drive -> value.applyAsDouble(drive.status()));
+    }
+
+    private void loadGauge(MeterRegistry registry, DriveId id, String name, ToDoubleFunction<DiskBudget.Load> value) {
+        openGauge(
+                registry, id, name, drive -> value.applyAsDouble(drive.budget().load()));
+    }
+
+    /** Looks up the drive by id, because reopening a failed drive creates a new object. */
+    private void openGauge(MeterRegistry registry, DriveId id, String name, ToDoubleFunction<Drive> value) {
+        stateGauge(
+                registry,
+                id,
+                name,
+                drive -> drive instanceof LocalDrive.Open open ? value.applyAsDouble(open.drive()) : Double.NaN);
     }
 }

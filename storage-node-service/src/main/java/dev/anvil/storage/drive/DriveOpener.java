@@ -357,7 +357,7 @@ final class DriveOpener implements AutoCloseable {
 
     private FileSystemDriveDirectory diskIn(Path folder) {
         SharedFileSystemSpace space = SharedFileSystemDetector.device(folder)
-                .map(device -> spaces.computeIfAbsent(device, _ -> new SharedFileSystemSpace()))
+                .map(device -> spaces.computeIfAbsent(device, _ -> new SharedFileSystemSpace(clock.instant())))
                 .orElseGet(SharedFileSystemSpace::new);
         return new FileSystemDriveDirectory(
                 folder,
@@ -407,7 +407,7 @@ final class DriveOpener implements AutoCloseable {
             Optional<DriveId> replaced = claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty();
             DriveSettings engine = settings.engine(directory.totalBytes());
             DriveLoad load = DriveLoad.start(String.valueOf(folder.getFileName()), clock, progress -> {
-                Drive drive = Drive.open(directory, superblock, engine, settings.scrub(), progress, clock, random);
+                Drive drive = Drive.open(directory, superblock, engine, settings.scrubEvery(), progress, clock, random);
                 return new LocalDrive.Open(folder, drive, disk, device, replaced);
             });
             registerForClose(folder, load);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 public final class LocalDrives {
     private final NodeId node;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final Map<DriveId, DiskSpeed> speeds = new ConcurrentHashMap<>();
     private volatile List<LocalDrive> all;
     private volatile Map<DriveId, Drive> byId;
 
@@ -55,6 +57,14 @@ public final class LocalDrives {
         return Optional.ofNullable(byId.get(id));
     }
 
+    DiskSpeed speedOf(DriveId id) {
+        return speeds.getOrDefault(id, DiskSpeed.UNKNOWN);
+    }
+
+    void setSpeed(DriveId id, DiskSpeed speed) {
+        speeds.put(id, speed);
+    }
+
     List<Path> folders() {
         return all.stream().map(LocalDrive::folder).toList();
     }
@@ -84,6 +94,7 @@ public final class LocalDrives {
     private void set(List<LocalDrive> drives) {
         byId = byId(drives);
         all = drives;
+        speeds.keySet().retainAll(byId.keySet());
         listeners.forEach(Runnable::run);
     }
 

@@ -85,6 +85,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         DriveStatus status = open.drive().status();
         // A failed drive still serves reads as a last resort, since parts of it may be readable.
         boolean healthy = status.failure().isEmpty();
+        DiskSpeed speed = drives.speedOf(open.id());
         return new DriveView(
                 open.id(),
                 status.totalBytes(),
@@ -96,7 +97,9 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                         .orElse(DriveView.UNKNOWN_DISK),
                 new DriveView.Space(
                         status.usableBytes(), status.garbageBytes(), status.indexBytes(), status.preparedBytes()),
-                new DriveView.Details(folder(open), open.device(), problem(status), open.replaced(), false));
+                new DriveView.Details(folder(open), open.device(), problem(status), open.replaced(), false),
+                speed.latencyMicros(),
+                speed.slow());
     }
 
     private static String folder(LocalDrive drive) {

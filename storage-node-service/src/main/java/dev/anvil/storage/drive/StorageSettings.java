@@ -5,7 +5,6 @@ import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import dev.anvil.model.DriveList;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.DriveSettings;
-import dev.anvil.storage.engine.ScrubSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,10 +27,7 @@ import org.springframework.util.unit.DataSize;
  * @param reserve free space that only deletions and compaction may use
  * @param directWrites whether large writes bypass the page cache, if the file system supports it
  * @param openShardLimit how long a shard may stay open without a new unit
- * @param compactionRate bytes per second that the compaction of one drive copies
- * @param scrubRate bytes per second that are verified on one drive in the background; 0 disables scrubbing, and
- * without a value the rate grows with the content of the drive
- * @param scrubEvery the pause between two scrubs of a drive
+ * @param scrubEvery the pause between two scrubs of a drive; zero disables them
  * @param publicAddress HOST:PORT at which other services reach this node; blank for the address that it listens on
  * @param driveList the file of the {@link DriveList} in the data folder of {@code anvil up}; blank for a separate
  * service, whose folders are only those of its settings
@@ -46,10 +42,8 @@ public record StorageSettings(
         @DefaultValue("256MB") DataSize reserve,
         @DefaultValue("true") boolean directWrites,
         @DefaultValue("1h") Duration openShardLimit,
-        @DefaultValue("64MB") DataSize compactionRate,
         @DefaultValue("1s") Duration maintenanceInterval,
-        @Nullable DataSize scrubRate,
-        @DefaultValue("24h") Duration scrubEvery,
+        @DefaultValue("7d") Duration scrubEvery,
         @DefaultValue("") String zone,
         @DefaultValue("") String publicAddress,
         @DefaultValue("") String driveList) {
@@ -71,6 +65,7 @@ public record StorageSettings(
                 "ANVIL_STORAGE_DRIVE_COUNT",
                 driveCount,
                 "give a number from 1 to " + MAX_DRIVES);
+        throwIf(scrubEvery.isNegative(), "ANVIL_STORAGE_SCRUB_EVERY", scrubEvery, "give a duration, or 0 for no scrub");
     }
 
     /** Returns whether the folders are listed one by one, which means that each is a disk of its own. */
@@ -121,19 +116,6 @@ public record StorageSettings(
                 .toList();
     }
 
-    ScrubSettings scrub() {
-        try {
-            return scrubRate == null
-                    ? new ScrubSettings(ScrubSettings.DEFAULTS.bytesPerSecond(), true, scrubEvery)
-                    : new ScrubSettings(scrubRate.toBytes(), scrubEvery);
-        } catch (IllegalArgumentException e) {
-            throw new InvalidSettingException(
-                    "ANVIL_STORAGE_SCRUB_RATE or ANVIL_STORAGE_SCRUB_EVERY",
-                    "out of range",
-                    String.valueOf(e.getMessage()));
-        }
-    }
-
     /** Large drives get larger segments, because each segment is a file and takes some memory. */
     private static long segmentBytesFor(long driveBytes) {
         return Math.clamp(
@@ -158,12 +140,10 @@ public record StorageSettings(
                     defaults.maxOpenShards(),
                     openShardLimit,
                     defaults.compactAtDeadRatio(),
-                    compactionRate.toBytes(),
                     maintenanceInterval);
         } catch (IllegalArgumentException e) {
             throw new InvalidSettingException(
-                    "ANVIL_STORAGE_SEGMENT_SIZE, ANVIL_STORAGE_RESERVE, ANVIL_STORAGE_OPEN_SHARD_LIMIT"
-                            + " or ANVIL_STORAGE_COMPACTION_RATE",
+                    "ANVIL_STORAGE_SEGMENT_SIZE, ANVIL_STORAGE_RESERVE or ANVIL_STORAGE_OPEN_SHARD_LIMIT",
                     "out of range",
                     String.valueOf(e.getMessage()));
         }

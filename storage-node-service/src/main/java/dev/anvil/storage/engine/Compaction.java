@@ -44,12 +44,7 @@ final class Compaction {
     private final RecordReader records;
     private final CompactionThreshold threshold;
     private final SharedFileSystemSpace space;
-    private final RateLimiter rateLimiter;
-
-    /** Limits the rate of background work, and notes its progress. Returns false if the drive is being closed. */
-    interface RateLimiter {
-        boolean pauseAfter(long copiedBytes);
-    }
+    private final Pacer pacer;
 
     Compaction(
             SegmentTable segments,
@@ -66,7 +61,7 @@ final class Compaction {
             RecordReader records,
             CompactionThreshold threshold,
             SharedFileSystemSpace space,
-            RateLimiter rateLimiter) {
+            Pacer pacer) {
         this.segments = segments;
         this.contents = contents;
         this.dead = dead;
@@ -81,7 +76,7 @@ final class Compaction {
         this.records = records;
         this.threshold = threshold;
         this.space = space;
-        this.rateLimiter = rateLimiter;
+        this.pacer = pacer;
     }
 
     /** Deletes segments without live records, which may let others die. Returns whether more may be waiting. */
@@ -157,7 +152,7 @@ final class Compaction {
     private void compact(Segment victim) {
         // The units of aborted shards count as live until this commit, and must not be copied.
         commits.commit();
-        Optional<List<ShardRecord>> live = contents.liveRecords(victim, () -> rateLimiter.pauseAfter(0));
+        Optional<List<ShardRecord>> live = contents.liveRecords(victim, pacer::proceed);
         if (live.isEmpty()) {
             return;
         }
@@ -169,7 +164,7 @@ final class Compaction {
                 commits.commit();
                 uncommitted = 0;
             }
-            if (!rateLimiter.pauseAfter(copied)) {
+            if (!pacer.proceed()) {
                 return;
             }
         }

@@ -26,7 +26,7 @@ final class DeadSegments {
     private final RecordReader records;
     private final Wiper wiper;
     private final DriveHealth health;
-    private final Compaction.RateLimiter rateLimiter;
+    private final Pacer pacer;
 
     DeadSegments(
             SegmentTable segments,
@@ -35,14 +35,14 @@ final class DeadSegments {
             RecordReader records,
             Wiper wiper,
             DriveHealth health,
-            Compaction.RateLimiter rateLimiter) {
+            Pacer pacer) {
         this.segments = segments;
         this.log = log;
         this.index = index;
         this.records = records;
         this.wiper = wiper;
         this.health = health;
-        this.rateLimiter = rateLimiter;
+        this.pacer = pacer;
     }
 
     /** Returns false if there was nothing to drop, or the drive is being closed. */
@@ -79,7 +79,7 @@ final class DeadSegments {
             if (shards.size() == SHARDS_PER_UPDATE) {
                 forget(segment, shards);
             }
-            if (!rateLimiter.pauseAfter(0)) {
+            if (!pacer.proceed()) {
                 return false;
             }
         }
@@ -101,6 +101,6 @@ final class DeadSegments {
             throw health.fail("dropping " + segment.name(), e);
         }
         index.update(update -> update.remove(segment));
-        return rateLimiter.pauseAfter(0);
+        return pacer.proceed();
     }
 }

@@ -2,14 +2,17 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
 import dev.anvil.storage.engine.StorageFailure.DriveForeign;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.UnitCorrupt;
+import dev.anvil.storage.engine.disk.DiskBudget;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
@@ -18,6 +21,7 @@ import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -50,6 +55,12 @@ public final class Drive implements AutoCloseable {
      * had the time to fix the cause of the read errors and to restart the node.
      */
     private static final Duration HOLD_TIME = Duration.ofDays(7);
+
+    /** This part of a drive is about twice the largest headroom, below which writes cost history (ADR 67). */
+    private static final int LOW_SPACE_DIVISOR = 25;
+
+    private static final String PROBE_FILE = "latency-probe";
+    private static final int PROBE_BYTES = 4096;
 
     private final DriveDirectory directory;
     private final SuperblockStore superblocks;
@@ -76,6 +87,7 @@ public final class Drive implements AutoCloseable {
     private final DriveIoExecutor executor;
     private final StallDetector syncStall;
     private final StallDetector maintenanceStall;
+    private final Pacer pacer;
     private final StallDetector checkpointStall;
     private final StallDetector preparationStall;
 
@@ -101,7 +113,7 @@ public final class Drive implements AutoCloseable {
             DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
-            ScrubSettings scrubSettings,
+            Duration scrubEvery,
             Consumer<LoadProgress> progress,
             InstantSource clock,
             RandomGenerator random)
@@ -116,6 +128,7 @@ public final class Drive implements AutoCloseable {
         executor = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
         syncStall = new StallDetector(clock, StallDetector.LIMIT);
         maintenanceStall = new StallDetector(clock, StallDetector.LIMIT);
+        pacer = new Pacer(budget(), this::urgencyOfFreeing, maintenanceStall, this::isOpen);
         checkpointStall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
         preparationStall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
         spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
@@ -147,24 +160,13 @@ public final class Drive implements AutoCloseable {
         records = new RecordReader(files, index, health, readErrors, quarantine);
         reader = new ShardReader(segments, index, records);
         contents = new SegmentContents(log, index, records, lock);
-        scrub = newScrub(scrubSettings);
+        scrub = newScrub(scrubEvery, Scrub.DAILY_BYTES, this::isOpen);
         wiper = new Wiper(
-                directory,
-                log,
-                segments,
-                index,
-                commits,
-                health,
-                spares,
-                wiped,
-                readErrors,
-                lock,
-                clock,
-                this::pauseAfter);
+                directory, log, segments, index, commits, health, spares, wiped, readErrors, lock, clock, pacer);
         compaction = new Compaction(
                 segments,
                 contents,
-                new DeadSegments(segments, log, index, records, wiper, health, this::pauseAfter),
+                new DeadSegments(segments, log, index, records, wiper, health, pacer),
                 log,
                 appender,
                 commits,
@@ -176,7 +178,7 @@ public final class Drive implements AutoCloseable {
                 records,
                 new CompactionThreshold(directory, settings),
                 directory.space(),
-                this::pauseAfter);
+                pacer);
     }
 
     /** An index that turns out to be unusable has discarded itself, so the second attempt rebuilds it. */
@@ -184,18 +186,18 @@ public final class Drive implements AutoCloseable {
             DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
-            ScrubSettings scrubSettings,
+            Duration scrubEvery,
             Consumer<LoadProgress> progress,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
         try {
-            return new Drive(directory, superblock, settings, scrubSettings, progress, clock, random);
+            return new Drive(directory, superblock, settings, scrubEvery, progress, clock, random);
         } catch (IndexException | DriveFailed e) {
             if (!((e instanceof DriveFailed ? e.getCause() : e) instanceof IndexException reason)) {
                 throw e;
             }
-            Drive drive = new Drive(directory, superblock, settings, scrubSettings, progress, clock, random);
+            Drive drive = new Drive(directory, superblock, settings, scrubEvery, progress, clock, random);
             drive.rebuildReason = Optional.ofNullable(reason.getMessage());
             return drive;
         }
@@ -206,33 +208,34 @@ public final class Drive implements AutoCloseable {
             DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
-            ScrubSettings scrubSettings,
+            Duration scrubEvery,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return open(directory, superblock, settings, scrubSettings, _ -> {}, clock, random);
+        return open(directory, superblock, settings, scrubEvery, _ -> {}, clock, random);
     }
 
     /**
      * Opens the drive and starts its threads for syncs, checkpoints, maintenance, file preparation and scrubbing.
      *
+     * @param scrubEvery the pause between two scrubs; zero disables them
      * @param progress is called on this thread, and may throw an exception to cancel the opening
      */
     public static Drive open(
             DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
-            ScrubSettings scrubSettings,
+            Duration scrubEvery,
             Consumer<LoadProgress> progress,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        Drive drive = load(directory, superblock, settings, scrubSettings, progress, clock, random);
+        Drive drive = load(directory, superblock, settings, scrubEvery, progress, clock, random);
         drive.syncer = drive.start("sync", drive::syncLoop);
         drive.checkpointer = drive.start("checkpoint", drive::checkpointLoop);
         drive.maintainer = drive.start("maintenance", drive::maintenanceLoop);
         drive.preparer = drive.start("prepare", drive::prepareLoop);
-        if (!scrubSettings.isOff()) {
+        if (!scrubEvery.isZero()) {
             drive.scrubber = drive.start("scrub", drive::scrubLoop);
         }
         return drive;
@@ -266,12 +269,42 @@ public final class Drive implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return load(directory, superblock, settings, ScrubSettings.DEFAULTS, _ -> {}, clock, random);
+        return load(directory, superblock, settings, Duration.ZERO, _ -> {}, clock, random);
     }
 
     /** Returns why the existing index was rejected when the drive was opened, if it was. */
     public Optional<String> rebuildReason() {
         return rebuildReason;
+    }
+
+    /** Callers charge their reads, writes and deletions to it. The drive charges only its own background work. */
+    public DiskBudget budget() {
+        return directory.space().budget();
+    }
+
+    /** Freeing space becomes urgent before busy clients can fill the drive with garbage. */
+    public Urgency urgencyOfFreeing() {
+        return usableBytes < index.totals().segmentBytes / LOW_SPACE_DIVISOR ? Urgency.REPAIR : Urgency.BACKGROUND;
+    }
+
+    /** Overwrites one block and flushes it. The work is always the same, so its duration tells how fast the disk is. */
+    public void probe() throws IOException {
+        try (DriveFile file = openProbeFile()) {
+            file.write(0, ByteBuffer.allocate(PROBE_BYTES));
+            file.sync();
+        }
+    }
+
+    private DriveFile openProbeFile() throws IOException {
+        try {
+            return directory.open(PROBE_FILE);
+        } catch (NoSuchFileException e) {
+            // An empty disk that has taken the place of this one must stay empty.
+            if (superblocks.read().isEmpty()) {
+                throw e;
+            }
+            return directory.create(PROBE_FILE);
+        }
     }
 
     public Superblock superblock() {
@@ -552,8 +585,8 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    Scrub newScrub(ScrubSettings scrubSettings) {
-        return new Scrub(directory, segments, contents, index, records, quarantine, scrubSettings, clock, this::isOpen);
+    Scrub newScrub(Duration every, long dailyBytes, BooleanSupplier proceed) {
+        return new Scrub(directory, segments, contents, index, records, quarantine, every, dailyBytes, clock, proceed);
     }
 
     private boolean isOpen() {
@@ -564,9 +597,8 @@ public final class Drive implements AutoCloseable {
         index.checkpoint();
     }
 
-    /** Scrubs the whole drive once without a rate limit. */
     void scrub() {
-        scrub.run(_ -> true);
+        scrub.run();
     }
 
     void commit() {
@@ -599,7 +631,7 @@ public final class Drive implements AutoCloseable {
             measureSpace();
             return moreToDrop || compaction.compactOne();
         } finally {
-            maintenanceStall.end();
+            pacer.end();
         }
     }
 
@@ -615,7 +647,7 @@ public final class Drive implements AutoCloseable {
         } catch (IOException e) {
             throw health.fail("wiping deleted shards", e);
         } finally {
-            maintenanceStall.end();
+            pacer.end();
         }
     }
 
@@ -730,15 +762,8 @@ public final class Drive implements AutoCloseable {
 
     private void scrubLoop() {
         while (!closesWithin(Math.max(MIN_SCRUB_DELAY.toNanos(), scrub.dueIn().toNanos())) && !health.isFailed()) {
-            scrub.run(pause -> !closesWithin(pause.toNanos()));
+            scrub.run();
         }
-    }
-
-    private boolean pauseAfter(long copiedBytes) {
-        maintenanceStall.end();
-        boolean closes = closesWithin(copiedBytes * TimeUnit.SECONDS.toNanos(1) / settings.compactionBytesPerSecond());
-        maintenanceStall.begin();
-        return !closes;
     }
 
     private boolean closesWithin(long nanos) {

@@ -17,7 +17,6 @@ import java.time.Duration;
  * @param openShardLimit how long a shard may stay open without a new unit
  * @param compactAtDeadRatio dead share of a full segment from which it is compacted while the drive has enough free
  * space; see {@link CompactionThreshold}
- * @param compactionBytesPerSecond rate limit of compaction and wiping together
  * @param maintenanceInterval pause between rounds of maintenance
  */
 public record DriveSettings(
@@ -28,11 +27,10 @@ public record DriveSettings(
         int maxOpenShards,
         Duration openShardLimit,
         double compactAtDeadRatio,
-        long compactionBytesPerSecond,
         Duration maintenanceInterval) {
 
     public static final DriveSettings DEFAULTS = new DriveSettings(
-            64 << 20, 4 << 20, 8 << 20, 256 << 20, 4096, Duration.ofHours(1), 0.5, 64 << 20, Duration.ofSeconds(1));
+            64 << 20, 4 << 20, 8 << 20, 256 << 20, 4096, Duration.ofHours(1), 0.5, Duration.ofSeconds(1));
 
     public DriveSettings {
         require(
@@ -44,7 +42,6 @@ public record DriveSettings(
         require(maxOpenShards > 0, "maxOpenShards must be positive");
         require(openShardLimit.isPositive(), "openShardLimit must be positive");
         require(compactAtDeadRatio > 0 && compactAtDeadRatio <= 1, "compactAtDeadRatio must be in (0, 1]");
-        require(compactionBytesPerSecond > 0, "compactionBytesPerSecond must be positive");
         require(maintenanceInterval.isPositive(), "maintenanceInterval must be positive");
     }
 

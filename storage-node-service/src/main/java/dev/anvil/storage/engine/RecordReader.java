@@ -56,6 +56,12 @@ final class RecordReader {
             readErrors.add(segment.name(), offset, e);
             throw corrupt(segment, wanted, "read failed: " + e.getMessage());
         }
+        return verify(segment, wanted, record);
+    }
+
+    /** Checks a record that was just read into a buffer of its size. */
+    StoredRecord verify(Segment segment, ShardRecord wanted, ByteBuffer record) {
+        long offset = RecordLocation.unpack(wanted.location()).offset();
         if (record.hasRemaining()) {
             throw corrupt(segment, wanted, "the file ends inside the record");
         }

@@ -1,10 +1,14 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.model.DailyWindow;
+import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,16 +26,18 @@ import java.util.function.BooleanSupplier;
  * <p>The units are read in the order in which they lie in the files, so small and interleaved shards cause no seeks.
  * Segments that are created during a scrub are left to the next one, because clients can write faster than it reads;
  * compaction verifies what it copies there.
+ *
+ * <p>It bypasses the page cache, which belongs to the clients and would hide damage on the disk. It reads one portion a
+ * day as fast as the budget allows, and then lets the disk sleep.
  */
 final class Scrub {
-    /** Each slice may cost a seek, and may delay a request by its own duration. */
-    private static final int SLICES_PER_SECOND = 5;
+    /** This is 110 TB a year, which leaves clients 70 of the 180 TB for which NAS disks are rated. */
+    static final long DAILY_BYTES = 300_000_000_000L;
 
-    /** However slow or busy the disk is, the scrub uses it for a quarter of the time at most. */
-    private static final int MIN_PAUSE_FACTOR = 3;
+    /** No rotating disk reads its portion in this time. Faster devices have no such rating, and continue until then. */
+    private static final Duration MIN_DAILY_TIME = Duration.ofMinutes(15);
 
-    /** A slice that seems to take longer indicates a jump of the clock. */
-    private static final long MAX_SLICE_MILLIS = 10_000;
+    private static final int BLOCK_BYTES = (int) FileSystemDriveDirectory.DIRECT_READ_BYTES;
 
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
@@ -41,21 +47,17 @@ final class Scrub {
     private final ShardIndex index;
     private final RecordReader reader;
     private final Quarantine quarantine;
-    private final ScrubSettings settings;
+    private final Duration every;
+    private final long dailyBytes;
     private final InstantSource clock;
-    private final BooleanSupplier driveIsOpen;
+    private final Pacer pacer;
     private final StallDetector stall;
     private final LongAdder verifiedBytes = new LongAdder();
     private volatile ScrubProgress progress;
     private Instant saved;
-    private long bytesSincePause;
-    private long sliceBeganMillis;
+    private Instant nextPortion = Instant.EPOCH;
+    private long portionBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
-
-    /** Lets time pass. Returns false if the drive is being closed. */
-    interface Sleeper {
-        boolean sleep(Duration pause);
-    }
 
     Scrub(
             DriveDirectory directory,
@@ -64,7 +66,8 @@ final class Scrub {
             ShardIndex index,
             RecordReader reader,
             Quarantine quarantine,
-            ScrubSettings settings,
+            Duration every,
+            long dailyBytes,
             InstantSource clock,
             BooleanSupplier driveIsOpen) {
         this.directory = directory;
@@ -73,44 +76,51 @@ final class Scrub {
         this.index = index;
         this.reader = reader;
         this.quarantine = quarantine;
-        this.settings = settings;
+        this.every = every;
+        this.dailyBytes = dailyBytes;
         this.clock = clock;
-        this.driveIsOpen = driveIsOpen;
         this.stall = new StallDetector(clock, StallDetector.BACKGROUND_LIMIT);
+        this.pacer = new Pacer(directory.space().budget(), () -> Urgency.BACKGROUND, stall, driveIsOpen);
         this.progress = ScrubProgress.readFrom(directory);
         this.saved = clock.instant();
     }
 
-    /** Returns the time until the next scrub; zero if a scrub was interrupted. */
+    /** Returns the time until the next portion; zero if a restart has interrupted the scrub. */
     Duration dueIn() {
-        if (progress.after() != 0) {
-            return Duration.ZERO;
-        }
-        Duration left = Duration.between(clock.instant(), progress.finished().plus(settings.every()));
+        Instant due = progress.after() != 0 ? nextPortion : DailyWindow.LOCAL.next(progress.finished(), every);
+        Duration left = Duration.between(clock.instant(), due);
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** Continues an interrupted scrub, until it is complete or the sleeper returns false. */
-    void run(Sleeper sleeper) {
-        stall.watch(() -> verifyRemaining(sleeper));
+    /** Continues the scrub until it is complete, the portion is read, or the drive is closed. */
+    void run() {
+        stall.begin();
+        try {
+            verifyPortion();
+        } finally {
+            pacer.end();
+        }
     }
 
     Optional<String> warning() {
         return stall.warning("the scrub");
     }
 
-    private void verifyRemaining(Sleeper sleeper) {
+    private void verifyPortion() {
         if (progress.after() == 0) {
             progress = new ScrubProgress(0, index.totals().lastSegment, progress.finished());
         }
-        sliceBeganMillis = clock.millis();
+        Instant began = clock.instant();
+        nextPortion = DailyWindow.LOCAL.next(began, every.toDays() == 0 ? every : Duration.ofDays(1));
+        portionBytes = 0;
+        ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
         try {
             for (Segment segment : remainingSegments()) {
-                Optional<List<ShardRecord>> live = contents.liveRecords(segment, () -> {
-                    stall.begin();
-                    return driveIsOpen.getAsBoolean();
-                });
-                if (live.isEmpty() || !verify(segment, live.get(), sleeper)) {
+                if (portionBytes >= dailyBytes / directory.driveCount() && hasPassed(MIN_DAILY_TIME, began)) {
+                    return;
+                }
+                Optional<List<ShardRecord>> live = contents.liveRecords(segment, pacer::proceed);
+                if (live.isEmpty() || !verify(segment, live.get(), block)) {
                     return;
                 }
             }
@@ -130,20 +140,26 @@ final class Scrub {
     }
 
     /** Returns false if the scrub was stopped. */
-    private boolean verify(Segment segment, List<ShardRecord> records, Sleeper sleeper) {
-        long bytesPerSecond = settings.bytesPerSecondFor(index.totals().segmentBytes);
-        for (ShardRecord unit : records) {
-            if (unit.slot() < 0 || unit.location() <= progress.after()) {
-                continue;
+    private boolean verify(Segment segment, List<ShardRecord> records, ByteBuffer block) {
+        try (UncachedBlocks blocks = new UncachedBlocks(directory, segment.name(), block)) {
+            for (ShardRecord unit : records) {
+                if (unit.slot() < 0 || unit.location() <= progress.after()) {
+                    continue;
+                }
+                if (!pacer.proceed()) {
+                    return false;
+                }
+                verify(segment, unit, blocks);
+                progress = new ScrubProgress(unit.location(), progress.lastSegment(), progress.finished());
+                if (hasPassed(SAVE_EVERY, saved)) {
+                    save();
+                }
             }
-            stall.begin();
-            verify(segment, unit);
-            progress = new ScrubProgress(unit.location(), progress.lastSegment(), progress.finished());
-            if (bytesSincePause > bytesPerSecond / SLICES_PER_SECOND && !endSlice(bytesPerSecond, sleeper)) {
-                return false;
-            }
+            portionBytes += blocks.readBytes();
+            return true;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return true;
     }
 
     long verifiedBytes() {
@@ -155,15 +171,19 @@ final class Scrub {
         return progress.finished();
     }
 
-    private void verify(Segment segment, ShardRecord unit) {
+    private void verify(Segment segment, ShardRecord unit, UncachedBlocks blocks) {
         // Reading damaged places again takes long and has no benefit.
         if (quarantine.contains(unit.shard())) {
             return;
         }
-        bytesSincePause += unit.size();
         try {
-            verifiedBytes.add(
-                    reader.read(segment, unit, this::bufferOf).payload().remaining());
+            ByteBuffer record = bufferOf(unit.size());
+            // After an error, the ordinary read finds out whether this record is affected, and counts the error.
+            RecordReader.StoredRecord stored =
+                    blocks.tryRead(RecordLocation.unpack(unit.location()).offset(), record)
+                            ? reader.verify(segment, unit, record)
+                            : reader.read(segment, unit, this::bufferOf);
+            verifiedBytes.add(stored.payload().remaining());
         } catch (ShardCorrupt _) {
             // The shard was deleted in the meantime, or it is corrupt and the reader has recorded that.
             return;
@@ -177,18 +197,8 @@ final class Scrub {
         return buffer.slice(0, size);
     }
 
-    private boolean endSlice(long bytesPerSecond, Sleeper sleeper) {
-        if (Duration.between(saved, clock.instant()).abs().compareTo(SAVE_EVERY) >= 0) {
-            save();
-        }
-        long spent = Math.clamp(clock.millis() - sliceBeganMillis, 0, MAX_SLICE_MILLIS);
-        long planned = bytesSincePause * 1_000 / bytesPerSecond;
-        bytesSincePause = 0;
-        stall.end();
-        boolean continues = sleeper.sleep(Duration.ofMillis(Math.max(planned - spent, MIN_PAUSE_FACTOR * spent)));
-        sliceBeganMillis = clock.millis();
-        stall.begin();
-        return continues;
+    private boolean hasPassed(Duration time, Instant since) {
+        return Duration.between(since, clock.instant()).abs().compareTo(time) >= 0;
     }
 
     private void save() {

@@ -9,8 +9,8 @@ import java.util.Optional;
  * cannot report this itself. One thread begins and ends its steps, and any thread may ask.
  */
 final class StallDetector {
-    /** Gateways wait for as long if they cannot do without the drive. */
-    static final Duration LIMIT = Duration.ofSeconds(15);
+    /** Leaves a disk 15 seconds to spin up. Gateways wait for as long if they cannot do without the drive. */
+    static final Duration LIMIT = Duration.ofSeconds(20);
 
     /** For work that no request waits for. */
     static final Duration BACKGROUND_LIMIT = Duration.ofMinutes(10);

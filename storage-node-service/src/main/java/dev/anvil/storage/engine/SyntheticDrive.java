@@ -38,8 +38,8 @@ public final class SyntheticDrive {
     private static final int SMALL_SHARD_BYTES = 200;
 
     /** A segment holds about as many small shards as one of a large disk holds real ones. */
-    private static final DriveSettings SCALED_DOWN = new DriveSettings(
-            128 << 10, 0, 8 << 20, 0, 4096, Duration.ofHours(1), 0.5, Long.MAX_VALUE, Duration.ofSeconds(1));
+    private static final DriveSettings SCALED_DOWN =
+            new DriveSettings(128 << 10, 0, 8 << 20, 0, 4096, Duration.ofHours(1), 0.5, Duration.ofSeconds(1));
 
     private final RandomGenerator random = new SecureRandom();
     private final DriveDirectory directory;

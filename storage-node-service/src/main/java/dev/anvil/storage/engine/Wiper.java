@@ -28,8 +28,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Runs on the thread of compaction, so no segment is dropped during a step.
  */
 final class Wiper {
-    /** For the rate limit, a write counts with at least this size, because it may need a seek. */
+    /** A write counts with at least this size, because it may need a seek. */
     private static final long MIN_WRITE_COST = 64 << 10;
+
+    /** The disk does the work during the sync, which must be a short step for the budget. */
+    private static final int WRITES_PER_SYNC = 8;
 
     private static final long SYNC_COST = 1 << 20;
     private static final int RANGES_PER_SYNC = 8_192;
@@ -48,7 +51,7 @@ final class Wiper {
     private final ReadErrorClassifier errors;
     private final ReentrantLock lock;
     private final InstantSource clock;
-    private final Compaction.RateLimiter rateLimiter;
+    private final Pacer pacer;
 
     private Instant began = Instant.EPOCH;
     private boolean running;
@@ -59,6 +62,7 @@ final class Wiper {
 
     private int nextSegment;
     private long nextOffset;
+    private long writes;
     private volatile Instant wipedUntil = Instant.EPOCH;
 
     Wiper(
@@ -73,7 +77,7 @@ final class Wiper {
             ReadErrorClassifier errors,
             ReentrantLock lock,
             InstantSource clock,
-            Compaction.RateLimiter rateLimiter) {
+            Pacer pacer) {
         this.directory = directory;
         this.log = log;
         this.segments = segments;
@@ -85,7 +89,7 @@ final class Wiper {
         this.errors = errors;
         this.lock = lock;
         this.clock = clock;
-        this.rateLimiter = rateLimiter;
+        this.pacer = pacer;
     }
 
     /** Returns the beginning of the last complete pass, or the epoch if there was none since the drive was opened. */
@@ -191,8 +195,13 @@ final class Wiper {
                 return true;
             }
             for (DeadRange range : DeadRange.merged(ranges)) {
-                ZeroFiller.write(Math.max(FIRST_PAYLOAD, range.from()), range.upTo(), file::write);
-                if (!rateLimiter.pauseAfter(cost(range))) {
+                ZeroFiller.write(Math.max(FIRST_PAYLOAD, range.from()), range.upTo(), (position, zeros) -> {
+                    file.write(position, zeros);
+                    if (++writes % WRITES_PER_SYNC == 0 && pacer.proceed()) {
+                        file.sync();
+                    }
+                });
+                if (!pacer.proceed()) {
                     return false;
                 }
             }
@@ -206,7 +215,7 @@ final class Wiper {
             leaveToCompaction(segment);
             errors.add(segment.name(), ranges.getFirst().from(), e);
         }
-        return rateLimiter.pauseAfter(SYNC_COST);
+        return pacer.proceed();
     }
 
     /** The name may lead to another file by now, for example if another drive was mounted in the folder. */

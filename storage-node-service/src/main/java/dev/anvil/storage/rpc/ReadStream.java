@@ -1,6 +1,8 @@
 package dev.anvil.storage.rpc;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
+import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.StorageFailure;
@@ -12,6 +14,7 @@ final class ReadStream implements Runnable {
     private final ShardId shard;
     private final ServerCallStreamObserver<OutgoingShardUnit> out;
     private final ReadBufferPool buffers;
+    private final Urgency urgency = UrgencyHeader.current();
     private int next;
     private final int end;
     private boolean finished;
@@ -60,7 +63,7 @@ final class ReadStream implements Runnable {
 
     private OutgoingShardUnit unit(int stripe) {
         ReadBufferPool.PooledBuffer pooledBuffer = buffers.newBuffer();
-        try {
+        try (var _ = drive.budget().use(urgency)) {
             return new OutgoingShardUnit(drive.read(shard, stripe, pooledBuffer), pooledBuffer);
         } catch (RuntimeException e) {
             pooledBuffer.close();

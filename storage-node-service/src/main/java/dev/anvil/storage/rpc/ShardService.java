@@ -2,6 +2,8 @@ package dev.anvil.storage.rpc;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
+import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
@@ -32,6 +34,7 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
@@ -83,9 +86,9 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                 .filter(method ->
                         !customMethods.contains(method.getMethodDescriptor().getFullMethodName()))
                 .forEach(service::addMethod);
-        return service.addMethod(writeShards, ServerCalls.asyncBidiStreamingCall(writes::open))
-                .addMethod(readShard, ServerCalls.asyncServerStreamingCall(this::read))
-                .build();
+        service.addMethod(writeShards, ServerCalls.asyncBidiStreamingCall(writes::open))
+                .addMethod(readShard, ServerCalls.asyncServerStreamingCall(this::read));
+        return ServerInterceptors.intercept(service.build(), new UrgencyHeader());
     }
 
     private void read(ReadShardRequest request, StreamObserver<OutgoingShardUnit> out) {
@@ -126,7 +129,9 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             List<ShardId> shards = request.getShardIdsList().stream()
                     .map(IdProtoConverter::shard)
                     .toList();
-            int deleted = drive.deleteInSteps(shards);
+            Urgency urgency =
+                    dependsOnCatalogue(request.getReason()) ? drive.urgencyOfFreeing() : UrgencyHeader.current();
+            int deleted = drive.budget().call(urgency, () -> drive.deleteInSteps(shards));
             logDeletion(request.getDriveId(), shards, request.getReason(), deleted);
             out.onNext(DeleteShardsResponse.newBuilder().setDeleted(deleted).build());
             out.onCompleted();
@@ -166,7 +171,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             }
             Drive drive = drive(request.getDriveId());
             IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireUpToDate);
-            List<SealedShard> page = drive.list(after, limit + 1);
+            List<SealedShard> page = drive.budget().call(Urgency.BACKGROUND, () -> drive.list(after, limit + 1));
             ListShardsResponse.Builder response =
                     ListShardsResponse.newBuilder().setMore(page.size() > limit);
             page.stream()
@@ -189,9 +194,11 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             Drive drive = drive(request.getDriveId());
             IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
             CheckShardsResponse.Builder response = CheckShardsResponse.newBuilder();
-            drive.missing(request.getShardIdsList().stream()
-                            .map(IdProtoConverter::shard)
-                            .toList())
+            List<ShardId> shards = request.getShardIdsList().stream()
+                    .map(IdProtoConverter::shard)
+                    .toList();
+            drive.budget()
+                    .call(Urgency.BACKGROUND, () -> drive.missing(shards))
                     .forEach(shard -> response.addMissing(IdProtoConverter.bytes(shard)));
             out.onNext(response.build());
             out.onCompleted();

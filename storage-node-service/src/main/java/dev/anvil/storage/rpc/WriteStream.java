@@ -2,12 +2,15 @@ package dev.anvil.storage.rpc;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
+import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.engine.UnitData;
+import dev.anvil.storage.engine.disk.DiskBudget;
 import dev.anvil.storage.rpc.IncomingFrame.End;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.stub.StreamObserver;
@@ -31,6 +34,7 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
 
     private final LocalDrives drives;
     private final WriteResponseSender responses;
+    private final Urgency urgency = UrgencyHeader.current();
     private @Nullable DriveId drive;
 
     /**
@@ -155,10 +159,19 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
     }
 
     private void write(Drive target, ShardId shard, Optional<UnitData> unit, End end) {
-        switch (end) {
-            case End.None _ -> target.append(shard, requireUnit(unit));
-            case End.Abort abort -> target.abort(shard);
-            case End.Seal seal -> responses.sendWhenSealed(shard, sealed(target, shard, unit, seal));
+        DiskBudget.Use use = target.budget().use(urgency);
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        try {
+            switch (end) {
+                case End.None _ -> target.append(shard, requireUnit(unit));
+                case End.Abort _ -> target.abort(shard);
+                case End.Seal seal -> {
+                    done = sealed(target, shard, unit, seal);
+                    responses.sendWhenSealed(shard, done);
+                }
+            }
+        } finally {
+            var _ = done.whenComplete((_, _) -> use.close());
         }
     }
 

@@ -351,10 +351,8 @@ class DriveOpenerTest {
                 DataSize.ofMegabytes(1),
                 true,
                 Duration.ofHours(1),
-                DataSize.ofMegabytes(64),
                 Duration.ofMillis(20),
-                DataSize.ofMegabytes(0),
-                Duration.ofDays(1),
+                Duration.ZERO,
                 "",
                 "",
                 "");

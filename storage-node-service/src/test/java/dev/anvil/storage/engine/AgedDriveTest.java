@@ -28,7 +28,7 @@ class AgedDriveTest {
 
     AgedDriveTest() throws IOException {
         on = new DriveOnFakeDisk(new DriveSettings(
-                SEGMENT, 0, 32 << 10, 2L * SEGMENT, 8, Duration.ofMinutes(10), 0.5, 1L << 50, Duration.ofSeconds(1)));
+                SEGMENT, 0, 32 << 10, 2L * SEGMENT, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1)));
     }
 
     /** The daily deletion in the archive is needed for long, and must not keep the other deletions of its day. */

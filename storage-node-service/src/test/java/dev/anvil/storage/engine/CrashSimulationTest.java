@@ -41,16 +41,8 @@ class CrashSimulationTest {
     private static final int ROUNDS_PER_RUN = 12;
     private static final int STEPS_PER_ROUND = 60;
 
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            64 << 10,
-            4 << 10,
-            32 << 10,
-            0,
-            64,
-            Duration.ofSeconds(30),
-            0.3,
-            Long.MAX_VALUE / 2_000_000_000L,
-            Duration.ofSeconds(1));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 64, Duration.ofSeconds(30), 0.3, Duration.ofSeconds(1));
 
     @SeededTest
     void acknowledgedOperationsSurviveCrashes(long first) {

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 
 /** A drive with its threads, real files and RocksDB, together with the shards that it must have. */
 final class DriveInFolder implements AutoCloseable {
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            1 << 20, 0, 1 << 20, 0, 4_096, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofMillis(50));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(1 << 20, 0, 1 << 20, 0, 4_096, Duration.ofMinutes(10), 0.5, Duration.ofMillis(50));
 
     private final Superblock superblock = Superblock.create(NodeId.create());
     private final Shards shards = new Shards(Seed.random());
@@ -48,7 +48,7 @@ final class DriveInFolder implements AutoCloseable {
                 directory,
                 superblock,
                 SETTINGS,
-                new ScrubSettings(0, Duration.ofDays(1)),
+                Duration.ZERO,
                 progress,
                 InstantSource.system(),
                 new SplittableRandom(shards.id().hashCode()));

@@ -279,7 +279,7 @@ class DriveSpeedIT {
                 directory,
                 superblock,
                 DriveSettings.DEFAULTS,
-                new ScrubSettings(0, Duration.ofDays(1)),
+                Duration.ZERO,
                 InstantSource.system(),
                 new SplittableRandom(3));
     }

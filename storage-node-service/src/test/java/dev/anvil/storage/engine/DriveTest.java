@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DriveTest {
     private static final long SEED = 42;
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            64 << 10, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1));
 
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final Shards shards = new Shards(random);
@@ -393,7 +393,7 @@ class DriveTest {
     @Test
     void fullDriveRefusesWritesOnly() throws IOException {
         drive = open(new DriveSettings(
-                64 << 10, 0, 32 << 10, 50_000, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1)));
+                64 << 10, 0, 32 << 10, 50_000, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1)));
         disk.capacity(400_000);
         List<Shard> written = new ArrayList<>();
         assertThatThrownBy(() -> {
@@ -476,9 +476,8 @@ class DriveTest {
         try (Drive running = Drive.open(
                 disk,
                 superblock,
-                new DriveSettings(
-                        64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofMillis(1)),
-                new ScrubSettings(0, Duration.ofHours(1)),
+                new DriveSettings(64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofMillis(1)),
+                Duration.ZERO,
                 () -> now,
                 random)) {
             disk.afterListing(() -> {
@@ -502,9 +501,8 @@ class DriveTest {
         try (Drive running = Drive.open(
                 disk,
                 superblock,
-                new DriveSettings(
-                        64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofMillis(1)),
-                ScrubSettings.DEFAULTS,
+                new DriveSettings(64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofMillis(1)),
+                Duration.ofDays(1),
                 clock,
                 random)) {
             assertThat(awaitFailure(running)).contains(name, "injected");
@@ -641,17 +639,15 @@ class DriveTest {
         for (int i = 0; i < 10; i++) {
             sealed(100);
         }
-        ScrubSettings slow = new ScrubSettings(1, Duration.ofHours(1));
-        Scrub first = drive.newScrub(slow);
-        int[] steps = {0};
-        first.run(_ -> ++steps[0] < 4);
-        assertThat(first.verifiedBytes()).isEqualTo(400);
+        ScrubTest.stopAfter(drive, 400);
         restart();
-        Scrub second = drive.newScrub(slow);
+        Scrub second = drive.newScrub(Duration.ofHours(1), Scrub.DAILY_BYTES, () -> true);
         assertThat(second.dueIn()).isZero();
-        second.run(_ -> true);
+        second.run();
         assertThat(second.verifiedBytes()).isEqualTo(600);
         assertThat(second.finished()).isEqualTo(now);
-        assertThat(drive.newScrub(slow).dueIn()).isEqualTo(Duration.ofHours(1));
+        assertThat(drive.newScrub(Duration.ofHours(1), Scrub.DAILY_BYTES, () -> true)
+                        .dueIn())
+                .isEqualTo(Duration.ofHours(1));
     }
 }

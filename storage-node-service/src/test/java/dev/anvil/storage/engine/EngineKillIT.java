@@ -16,6 +16,7 @@ import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Optional;
@@ -51,7 +52,7 @@ class EngineKillIT {
                     directory,
                     superblock,
                     EngineProcess.SETTINGS,
-                    ScrubSettings.DEFAULTS,
+                    Duration.ofDays(1),
                     InstantSource.system(),
                     new SplittableRandom(Seed.value()))) {
                 check(drive);

@@ -24,8 +24,8 @@ import java.util.SplittableRandom;
 final class EngineProcess {
     static final int WRITERS = 8;
     static final int KEPT_PER_WRITER = 50;
-    static final DriveSettings SETTINGS = new DriveSettings(
-            4 << 20, 1 << 20, 1 << 20, 0, 4096, Duration.ofMinutes(10), 0.3, 1L << 30, Duration.ofMillis(50));
+    static final DriveSettings SETTINGS =
+            new DriveSettings(4 << 20, 1 << 20, 1 << 20, 0, 4096, Duration.ofMinutes(10), 0.3, Duration.ofMillis(50));
 
     private EngineProcess() {}
 
@@ -34,8 +34,8 @@ final class EngineProcess {
                 Path.of(args[0]), DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         Superblock superblock = new SuperblockStore(directory).read().orElseThrow();
         SplittableRandom random = new SplittableRandom(Long.parseLong(args[1]));
-        Drive drive = Drive.open(
-                directory, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), random.split());
+        Drive drive =
+                Drive.open(directory, superblock, SETTINGS, Duration.ofDays(1), InstantSource.system(), random.split());
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
         for (int i = 0; i < WRITERS; i++) {
             SplittableRandom ofWriter = random.split();

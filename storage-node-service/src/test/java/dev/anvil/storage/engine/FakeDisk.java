@@ -130,6 +130,10 @@ final class FakeDisk implements DriveDirectory {
         }
     }
 
+    void flipBitBelowTheCache(String name, int position) {
+        file(name).synced.content[position] ^= 1;
+    }
+
     /** Removes this write, as if the process had been killed before it, although later ones were executed. */
     void neverWrites(String name, long position) {
         assertThat(file(name)

@@ -19,8 +19,8 @@ class FullDriveTest {
     private static final int SEGMENT = 64 << 10;
     private static final long CAPACITY = 100L * SEGMENT;
     private static final long RESERVE = 4L * SEGMENT;
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            SEGMENT, 0, 32 << 10, RESERVE, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(SEGMENT, 0, 32 << 10, RESERVE, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1));
 
     private final SplittableRandom random = new SplittableRandom(7);
     private final List<Shard> kept = new ArrayList<>();

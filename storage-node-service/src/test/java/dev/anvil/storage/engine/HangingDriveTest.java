@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.ShardId;
@@ -61,7 +62,10 @@ class HangingDriveTest {
         assertThat(on.drive.status().usableBytes()).isPositive();
 
         on.now = on.now.plusSeconds(16);
-        assertThat(on.drive.status().failure()).hasValue("the disk has not answered for more than 15 seconds");
+        assertThat(on.drive.status().failure()).as("a disk that spins up").isEmpty();
+        assertThatCode(() -> on.drive.deleteInSteps(List.of())).doesNotThrowAnyException();
+        on.now = on.now.plusSeconds(5);
+        assertThat(on.drive.status().failure()).hasValue("the disk has not answered for more than 20 seconds");
         assertThatThrownBy(() -> on.sealed(100)).isInstanceOf(StorageFailure.DriveBusy.class);
 
         answer();

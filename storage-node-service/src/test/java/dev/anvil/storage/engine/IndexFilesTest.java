@@ -149,7 +149,7 @@ class IndexFilesTest {
         Files.createSymbolicLink(segment, segment);
         on.open(_ -> {});
 
-        on.drive.newScrub(ScrubSettings.DEFAULTS).run(_ -> true);
+        on.drive.scrub();
 
         List<ShardId> corrupt = on.drive.corrupt(600);
         assertThat(corrupt).hasSize(255);

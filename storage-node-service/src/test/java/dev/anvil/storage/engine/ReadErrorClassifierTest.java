@@ -23,8 +23,8 @@ class ReadErrorClassifierTest {
 
     private static final long RECORD = RecordHeader.recordSize(UNIT);
     private static final int PER_SEGMENT = (int) ((SEGMENT - RecordHeader.SIZE) / RECORD);
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            SEGMENT, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(SEGMENT, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1));
 
     private DriveOnFakeDisk fixture;
 

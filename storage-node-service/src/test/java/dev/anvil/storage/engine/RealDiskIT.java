@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealDiskIT {
     private static final int UNIT = 100_000;
     private static final DriveSettings SETTINGS = new DriveSettings(
-            1 << 20, 64 << 10, 1 << 20, 4 << 20, 64, Duration.ofMinutes(1), 0.5, 1L << 40, Duration.ofMillis(50));
+            1 << 20, 64 << 10, 1 << 20, 4 << 20, 64, Duration.ofMinutes(1), 0.5, Duration.ofMillis(50));
 
     @TempDir
     private Path folder;
@@ -51,12 +51,7 @@ class RealDiskIT {
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         new SuperblockStore(directory).write(superblock);
         drive = Drive.open(
-                directory,
-                superblock,
-                SETTINGS,
-                new ScrubSettings(0, Duration.ofDays(1)),
-                InstantSource.system(),
-                new SplittableRandom(8));
+                directory, superblock, SETTINGS, Duration.ZERO, InstantSource.system(), new SplittableRandom(8));
     }
 
     @AfterEach
@@ -109,12 +104,7 @@ class RealDiskIT {
                 .isInstanceOf(IOException.class);
         assertThat(run("mount", "-o", "remount,rw", folder.toString())).isTrue();
         drive = Drive.open(
-                directory,
-                superblock,
-                SETTINGS,
-                ScrubSettings.DEFAULTS,
-                InstantSource.system(),
-                new SplittableRandom(9));
+                directory, superblock, SETTINGS, Duration.ofDays(1), InstantSource.system(), new SplittableRandom(9));
         assertReadable(kept);
     }
 

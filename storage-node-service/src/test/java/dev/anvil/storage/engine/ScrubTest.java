@@ -2,6 +2,8 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.model.DailyWindow;
+import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,53 +12,75 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ScrubTest {
     /** With its header, a unit has 4 KiB. */
     private static final int UNIT = 4_032;
 
-    private static final ScrubSettings ONE_UNIT_A_SECOND = new ScrubSettings(4_096, Duration.ofHours(1));
-
+    private static final Duration WEEK = Duration.ofDays(7);
     private final DriveOnFakeDisk fixture;
 
     ScrubTest() throws IOException {
-        fixture = new DriveOnFakeDisk(new DriveSettings(
-                64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {1, 20, 40})
-    void defaultRateCoversADriveInTwoWeeks(long terabytes) {
-        long bytes = terabytes * 1_000_000_000_000L;
-        Duration pass = Duration.ofSeconds(bytes / ScrubSettings.DEFAULTS.bytesPerSecondFor(bytes));
-        assertThat(pass.plus(ScrubSettings.DEFAULTS.every())).isLessThan(Duration.ofDays(14));
-        assertThat(ONE_UNIT_A_SECOND.bytesPerSecondFor(bytes)).isEqualTo(4_096);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 4", "200, 4", "500, 8"})
-    void scrubKeepsItsRateUnlessThatTakesMoreThanAQuarterOfTheTime(long millisPerRead, long seconds) {
-        fixture.sealed(UNIT, UNIT, UNIT, UNIT);
-        Scrub scrub = fixture.drive.newScrub(ONE_UNIT_A_SECOND);
-        fixture.disk.onRead(_ -> fixture.now = fixture.now.plusMillis(millisPerRead));
-        Instant began = fixture.now;
-
-        scrub.run(pause -> {
-            fixture.now = fixture.now.plus(pause);
-            return true;
-        });
-
-        assertThat(scrub.finished()).isEqualTo(began.plusSeconds(seconds));
+        fixture = new DriveOnFakeDisk(
+                new DriveSettings(64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1)));
     }
 
     @Test
-    void smallShardsAreReadInTheOrderOfTheFiles() {
+    void portionsOfAYearLeaveClientsAThirdOfTheRatingOfANasDisk() {
+        assertThat(366 * Scrub.DAILY_BYTES).isLessThan(120_000_000_000_000L);
+    }
+
+    @Test
+    void rotatingDiskRestsAfterItsPortionUntilTheNextWindow() {
+        fixture.fill(60, UNIT);
+        Scrub scrub = fixture.drive.newScrub(WEEK, 100_000, () -> true);
+        fixture.now = DailyWindow.LOCAL.next(fixture.now, WEEK);
+        Instant began = fixture.now;
+        fixture.disk.onRead(_ -> fixture.now = fixture.now.plusSeconds(600));
+        scrub.run();
+        assertThat(scrub.verifiedBytes()).isBetween(100_000L, 2L * (64 << 10));
+        assertThat(fixture.now.plus(scrub.dueIn())).isEqualTo(began.plus(Duration.ofDays(1)));
+        scrub.run();
+        assertThat(scrub.verifiedBytes()).isEqualTo(60 * UNIT);
+        assertThat(fixture.now.plus(scrub.dueIn())).isEqualTo(began.plus(WEEK));
+    }
+
+    @Test
+    void fastDiskReadsMoreThanThePortion() {
+        fixture.fill(60, UNIT);
+        Scrub scrub = fixture.drive.newScrub(WEEK, 100_000, () -> true);
+        scrub.run();
+        assertThat(scrub.verifiedBytes()).isEqualTo(60 * UNIT);
+    }
+
+    @Test
+    void damageIsFoundAlthoughThePageCacheHasTheIntactRecord() {
+        Shards.Shard shard = fixture.sealed(UNIT);
+        fixture.disk.flipBitBelowTheCache(Segment.nameOf(1), 1_000);
+        fixture.assertReadable(List.of(shard));
+        fixture.drive.scrub();
+        assertThat(fixture.drive.corrupt(10)).containsExactly(shard.id());
+    }
+
+    @Test
+    void recordsThatCrossBlocksAreReadOnceAndChargedToTheBudget() throws IOException {
+        DriveOnFakeDisk large = new DriveOnFakeDisk(DriveSettings.DEFAULTS);
+        large.sealed(700_000, 1 << 20, 700_000);
+        List<Long> positions = new ArrayList<>();
+        large.disk.onRead(position -> {
+            assertThat(large.drive.budget().load().queue()).isOne();
+            positions.add(position);
+        });
+        large.drive.scrub();
+        assertThat(positions).containsExactly(0L, 1L << 20, 2L << 20);
+        assertThat(large.drive.status().scrubbedBytes()).isEqualTo(1_400_000 + (1 << 20));
+        assertThat(large.drive.budget().load().queue()).isZero();
+    }
+
+    @Test
+    void smallShardsAreReadInBlocks() {
         Shards shards = new Shards(Seed.random());
         for (Shards.Shard shard :
                 Stream.generate(() -> shards.shard(1)).limit(2_500).toList().reversed()) {
@@ -68,11 +92,9 @@ class ScrubTest {
 
         fixture.drive.scrub();
 
-        // The footer of each complete segment takes two reads, and a seek before and after the second.
+        // The footer of each complete segment takes two reads.
         int footers = fixture.drive.status().segments() - 1;
-        assertThat(positions).hasSize(2_500 + 2 * footers);
-        assertThat(IntStream.range(1, positions.size()).filter(i -> positions.get(i) < positions.get(i - 1)))
-                .hasSize(2 * footers + 1);
+        assertThat(positions).hasSize(3 * footers + 1);
     }
 
     @Test
@@ -80,26 +102,33 @@ class ScrubTest {
         fixture.sealed(UNIT, UNIT, UNIT, UNIT);
         Set<Long> stored = new HashSet<>();
 
-        fixture.drive.newScrub(ONE_UNIT_A_SECOND).run(_ -> {
-            stored.add(ScrubProgress.readFrom(fixture.disk).after());
-            fixture.now = fixture.now.plusSeconds(60);
-            return true;
-        });
-
+        fixture.drive
+                .newScrub(WEEK, Scrub.DAILY_BYTES, () -> {
+                    stored.add(ScrubProgress.readFrom(fixture.disk).after());
+                    fixture.now = fixture.now.plusSeconds(60);
+                    return true;
+                })
+                .run();
         assertThat(stored).hasSize(4);
     }
 
     @Test
     void scrubContinuesAfterARestartAndLeavesNewSegmentsToTheNext() throws IOException {
         fixture.sealed(UNIT, UNIT, UNIT, UNIT);
-        fixture.drive.newScrub(ONE_UNIT_A_SECOND).run(_ -> false);
+        stopAfter(fixture.drive, UNIT);
         fixture.restart();
         fixture.sealed(UNIT, UNIT);
-        Scrub scrub = fixture.drive.newScrub(ONE_UNIT_A_SECOND);
+        Scrub scrub = fixture.drive.newScrub(WEEK, Scrub.DAILY_BYTES, () -> true);
 
-        scrub.run(_ -> true);
+        scrub.run();
         assertThat(scrub.verifiedBytes()).isEqualTo(3 * UNIT);
-        scrub.run(_ -> true);
+        scrub.run();
         assertThat(scrub.verifiedBytes()).isEqualTo((3 + 6) * UNIT);
+    }
+
+    static void stopAfter(Drive drive, long bytes) {
+        List<Scrub> scrub = new ArrayList<>();
+        scrub.add(drive.newScrub(WEEK, Scrub.DAILY_BYTES, () -> scrub.getFirst().verifiedBytes() < bytes));
+        scrub.getFirst().run();
     }
 }

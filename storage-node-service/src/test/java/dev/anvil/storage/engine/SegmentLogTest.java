@@ -16,8 +16,8 @@ class SegmentLogTest {
     @ParameterizedTest
     @ValueSource(ints = {RecordLocation.MAX_SEGMENT, 99_999_999, 999_999_999, Segment.MAX_NUMBER - 20})
     void driveWorksAfterItHasCreatedManySegments(int nextNumber) throws IOException {
-        DriveOnFakeDisk on = new DriveOnFakeDisk(new DriveSettings(
-                64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1)));
+        DriveOnFakeDisk on = new DriveOnFakeDisk(
+                new DriveSettings(64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1)));
         List<Shards.Shard> kept = new ArrayList<>();
         List<Shards.Shard> deleted = new ArrayList<>();
         for (int i = 0; i < 60; i++) {

@@ -30,8 +30,8 @@ class ShardIndexTest {
     /** A segment takes 15 units of this size. */
     private static final int UNIT = 4_000;
 
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1));
 
     private final DriveOnFakeDisk on;
 

@@ -36,8 +36,8 @@ class SharedReserveIT {
     private static final int DRIVES = 6;
     private static final int UNIT = 50_000;
     private static final long RESERVE = 4 << 20;
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            1 << 20, 0, 1 << 20, RESERVE, 64, Duration.ofMinutes(1), 0.5, 16 << 20, Duration.ofMillis(20));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(1 << 20, 0, 1 << 20, RESERVE, 64, Duration.ofMinutes(1), 0.5, Duration.ofMillis(20));
 
     @TempDir
     private Path folder;
@@ -56,12 +56,7 @@ class SharedReserveIT {
             Superblock superblock = Superblock.create(NodeId.create());
             new SuperblockStore(directory).write(superblock);
             drives.add(Drive.open(
-                    directory,
-                    superblock,
-                    SETTINGS,
-                    new ScrubSettings(0, Duration.ofDays(1)),
-                    InstantSource.system(),
-                    new SplittableRandom(i)));
+                    directory, superblock, SETTINGS, Duration.ZERO, InstantSource.system(), new SplittableRandom(i)));
         }
     }
 

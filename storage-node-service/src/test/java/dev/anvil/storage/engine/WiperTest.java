@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WiperTest {
-    private static final DriveSettings SETTINGS = new DriveSettings(
-            64 << 10, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+    private static final DriveSettings SETTINGS =
+            new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofSeconds(1));
 
     private final DriveOnFakeDisk on;
 
@@ -214,16 +214,15 @@ class WiperTest {
     void runningDriveWipesFilesThatItWroteDirectly(@TempDir Path folder) throws IOException {
         var directory = new FileSystemDriveDirectory(
                 folder, FileSystemDriveDirectory.DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        var settings = new DriveSettings(
-                1 << 20, 4 << 10, 1 << 20, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofMillis(10));
+        var settings =
+                new DriveSettings(1 << 20, 4 << 10, 1 << 20, 0, 8, Duration.ofMinutes(10), 0.5, Duration.ofMillis(10));
         Superblock superblock = on.drive.superblock();
         new SuperblockStore(directory).write(superblock);
         AtomicReference<Instant> now = new AtomicReference<>(on.now);
         Shards shards = new Shards(Seed.random());
         // So little is deleted that the segment is not compacted, however full the disk of this machine is.
         List<Shard> written = List.of(shards.shard(600_001), shards.shard(40_001), shards.shard(300_001));
-        try (Drive drive =
-                Drive.open(directory, superblock, settings, ScrubSettings.DEFAULTS, now::get, Seed.random())) {
+        try (Drive drive = Drive.open(directory, superblock, settings, Duration.ofDays(1), now::get, Seed.random())) {
             written.forEach(shard -> Shards.write(drive, shard, false).join());
             drive.delete(List.of(written.get(1).id())).join();
 

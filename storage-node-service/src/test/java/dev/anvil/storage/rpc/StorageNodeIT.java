@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
+import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.storage.drive.DrivesHealth;
 import dev.anvil.storage.drive.LocalDrives;
+import dev.anvil.storage.engine.disk.DiskBudget;
 import dev.anvil.storage.v1.CatalogueStamp;
 import dev.anvil.storage.v1.CheckShardsRequest;
 import dev.anvil.storage.v1.DeleteShardsRequest;
@@ -27,6 +30,7 @@ import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.WriteAnswer;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -43,6 +47,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +147,29 @@ class StorageNodeIT {
             }
             assertThat(read(id, 2, 1)).containsExactly(found.get(2));
         }
+    }
+
+    @Test
+    void callsAreChargedToTheUrgencyThatTheyState() throws Exception {
+        DiskBudget budget =
+                node.bean(LocalDrives.class).open().getFirst().drive().budget();
+        Channel background = UrgencyHeader.attach(Urgency.BACKGROUND, node.channel());
+        ShardId id = id();
+        WriteClient writer = new WriteClient(background, drive);
+        writer.append(id, 0, bytes(100));
+        assertThat(await(writer.seal(id, 1, 100)).hasSealed()).isTrue();
+        ReadShardRequest request = ReadShardRequest.newBuilder()
+                .setDriveId(drive)
+                .setShardId(IdProtoConverter.bytes(id))
+                .build();
+        assertThat(ShardServiceGrpc.newBlockingStub(background).readShard(request))
+                .toIterable()
+                .hasSize(1);
+        assertThat(budget.load().latency()).isZero();
+
+        assertThat(read(id, 0, 0)).hasSize(1);
+        assertThat(budget.load().latency()).isPositive();
+        Awaitility.await().until(() -> budget.load().queue() == 0);
     }
 
     @Test

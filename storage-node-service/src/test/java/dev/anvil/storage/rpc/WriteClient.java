@@ -9,7 +9,7 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.Unit;
 import dev.anvil.storage.v1.WriteAnswer;
 import dev.anvil.storage.v1.WriteFrame;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.Map;
@@ -27,11 +27,11 @@ final class WriteClient implements ClientResponseObserver<WriteFrame, WriteAnswe
     private final CatalogueStamp catalogue;
     private boolean first = true;
 
-    WriteClient(ManagedChannel channel, String drive) {
+    WriteClient(Channel channel, String drive) {
         this(channel, drive, CatalogueStamp.getDefaultInstance());
     }
 
-    WriteClient(ManagedChannel channel, String drive, CatalogueStamp catalogue) {
+    WriteClient(Channel channel, String drive, CatalogueStamp catalogue) {
         this.drive = drive;
         this.catalogue = catalogue;
         var _ = ShardServiceGrpc.newStub(channel).writeShards(this);

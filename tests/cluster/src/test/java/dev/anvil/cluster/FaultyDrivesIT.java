@@ -75,8 +75,6 @@ class FaultyDrivesIT {
     private static final Map<String, String> SETTINGS = Map.of(
             "ANVIL_STORAGE_SEGMENT_SIZE",
             "1MB",
-            "ANVIL_STORAGE_SCRUB_RATE",
-            "512MB",
             "ANVIL_STORAGE_SCRUB_EVERY",
             "1s",
             "ANVIL_AUDIT_ASK_EVERY",

@@ -124,8 +124,12 @@ final class ProblemTracker {
     }
 
     private boolean hasLasted(Finding problem, Duration time, Instant now) {
-        return hasPassed(
-                time, Objects.requireNonNull(sightings.get(problem.id())).first(), now);
+        // The node has already watched a slow disk for a while.
+        return problem.kind() == Kind.DRIVE_SLOW
+                || hasPassed(
+                        time,
+                        Objects.requireNonNull(sightings.get(problem.id())).first(),
+                        now);
     }
 
     private boolean isOver(Finding problem, Instant now) {

@@ -172,6 +172,14 @@ final class NodeFindings {
     private record DriveCondition(Kind kind, Severity severity, String predicate, String advice) {}
 
     private static Optional<DriveCondition> conditionOf(NodeInfo.Drive drive, String risk) {
+        if (drive.slow() && drive.isReadable()) {
+            return Optional.of(new DriveCondition(
+                    Kind.DRIVE_SLOW,
+                    Severity.WARN,
+                    "is slow",
+                    problemOf(drive) + " Requests avoid it where that costs no redundancy."
+                            + " Check its SMART values and its cable, and whether another program uses it."));
+        }
         return switch (drive.state()) {
             case DOWN ->
                 Optional.of(

@@ -61,6 +61,12 @@ class AlertChannelTest {
     }
 
     @Test
+    void aSlowDriveIsToldWithoutTheDelay() {
+        run(1, NODE, new Finding(Kind.DRIVE_SLOW, "n2:/d1", Severity.WARN, "slow", ""));
+        assertThat(titles()).containsExactly("slow");
+    }
+
+    @Test
     void aShortProblemIsNotToldUnlessItKeepsReturning() {
         run(1, NODE);
         run(10);

@@ -177,6 +177,15 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void slowDriveIsNamed() {
+        Node.Builder node = storage("up", "up", 50).toBuilder();
+        node.getDrivesBuilder(0).setFolder("/mnt/d3").setSlow(true);
+        services = List.of(node.build());
+        assertThat(kinds()).containsExactly(Kind.DRIVE_SLOW);
+        assertThat(collector.collect().getFirst().text()).contains("/mnt/d3", "much slower than its peers");
+    }
+
+    @Test
     void warningOfAWorkingDriveIsAFinding() {
         Node.Builder node = storage("up", "up", 50).toBuilder();
         node.getDrivesBuilder(0).setProblem("a segment has unreadable areas");

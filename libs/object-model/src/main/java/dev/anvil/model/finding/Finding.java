@@ -23,6 +23,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         DRIVE_FAILED,
         DRIVE_LOADING,
         DRIVE_WARNING,
+        DRIVE_SLOW,
         DRIVES_UNREACHABLE,
         LINKS_MISSING,
         DRIVES_FULL,

@@ -129,7 +129,8 @@ public record DriveView(
     }
 
     public DriveView asReadOnly() {
-        return new DriveView(id, capacityBytes, usedBytes, false, readable, diskId, space, details, latencyMicros, slow);
+        return new DriveView(
+                id, capacityBytes, usedBytes, false, readable, diskId, space, details, latencyMicros, slow);
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */

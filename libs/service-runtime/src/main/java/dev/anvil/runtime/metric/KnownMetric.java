@@ -116,6 +116,11 @@ public enum KnownMetric {
             Shards that were deleted before this time, in Unix seconds, have [left the
             files](../operations/history.md#when-the-bytes-leave-the-drives) of the drive; 0 until the first
             pass after a start is complete""", "drive"),
+    STORAGE_DRIVE_LATENCY_SECONDS(STORAGE, GAUGE, """
+            The average time of the latest reads and writes of clients on the drive's file system""", "drive"),
+    STORAGE_DRIVE_QUEUE(STORAGE, GAUGE, "Calls that are waiting for the drive's file system", "drive"),
+    STORAGE_DRIVE_SLOW(STORAGE, GAUGE, """
+            1 while the disk is [much slower than its peers](../operations/drives.md#a-slow-disk)""", "drive"),
     STORAGE_DRIVE_FAILED(STORAGE, GAUGE, """
             1 after an I/O error, or if the drive cannot be opened. Nothing is written to it then""", "drive"),
     MEMBERSHIP_SERVICES(MEMBERSHIP, GAUGE, """

@@ -362,13 +362,8 @@ public enum KnownSetting {
             Large writes bypass the page cache, if the file system supports it ([ADR
             17](../adr/0017-direct-io-for-large-writes.md))"""),
     ANVIL_STORAGE_OPEN_SHARD_LIMIT(DRIVES, "S U", LOCAL, "`1h`", "The age at which an unfinished shard is deleted"),
-    ANVIL_STORAGE_COMPACTION_RATE(DRIVES, "S U", LOCAL, "`64MB`", """
-            Bytes per second for compaction and for wiping deleted shards, on each drive"""),
-    ANVIL_STORAGE_SCRUB_RATE(DRIVES, "S U", LOCAL, "", """
-            Bytes per second that are verified in the background on each drive. Without a value: 8 MB, or as
-            much as verifies the drive in twelve days. The scrub reads sequentially, uses a disk for a quarter
-            of the time at most, and continues after a restart. `0`: no scrub"""),
-    ANVIL_STORAGE_SCRUB_EVERY(DRIVES, "S U", LOCAL, "`24h`", "The pause between two scrubs of a drive"),
+    ANVIL_STORAGE_SCRUB_EVERY(DRIVES, "S U", LOCAL, "`7d`", """
+            The pause between two [scrubs](drives.md#background-work) of a drive. `0`: no scrub"""),
 
     ANVIL_HISTORY_RETENTION(TASKS, "M U", SHARED, "`24h`", """
             How long buckets keep deleted and overwritten objects, unless they have a setting of their own. With

@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine.disk;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -16,7 +17,22 @@ public final class SharedFileSystemSpace {
     /** Fair, so that one drive cannot keep the others from compacting. */
     private final ReentrantLock compaction = new ReentrantLock(true);
 
+    private final DiskBudget budget;
     private long spendable;
+
+    public SharedFileSystemSpace(Instant now) {
+        budget = DiskBudget.startingAt(now);
+    }
+
+    /** For a disk whose budget need not be in step with those of others. */
+    public SharedFileSystemSpace() {
+        this(Instant.EPOCH);
+    }
+
+    /** The drives share the time of their disk as they share its space. */
+    public DiskBudget budget() {
+        return budget;
+    }
 
     /**
      * Reserves bytes for new shards. Returns false if only the reserve is left. Does not query the file system in every

@@ -39,7 +39,7 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
 
     /** Hollow shards have no content and belong to no object, so the scrub and the sweep would remove them. */
     private static final Map<String, String> SETTINGS =
-            Map.of("ANVIL_STORAGE_SCRUB_RATE", "0", "ANVIL_SWEEP_EVERY", "0");
+            Map.of("ANVIL_STORAGE_SCRUB_EVERY", "0", "ANVIL_SWEEP_EVERY", "0");
 
     private final String command = System.getenv().getOrDefault("ANVIL_COMMAND", "anvil");
     private final Path folder = Path.of("anvil-bench-size").toAbsolutePath();

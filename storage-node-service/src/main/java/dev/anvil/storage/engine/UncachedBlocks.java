@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.storage.engine;
+
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.ReadableFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a file in large aligned blocks without the page cache, so that neighbouring records cost one access. */
+final class UncachedBlocks implements AutoCloseable {
+    private final DriveDirectory directory;
+    private final String name;
+    private final ByteBuffer block;
+    private @Nullable ReadableFile file;
+    private long blockStart = -1;
+    private long readBytes;
+
+    UncachedBlocks(DriveDirectory directory, String name, ByteBuffer block) {
+        this.directory = directory;
+        this.name = name;
+        this.block = block;
+    }
+
+    /** Returns whether the target was filled. A block that fails is not tried again for its other records. */
+    boolean tryRead(long position, ByteBuffer target) {
+        for (long at = position; target.hasRemaining(); ) {
+            int offset = (int) (at % block.capacity());
+            if (at - offset != blockStart) {
+                load(at - offset);
+            }
+            int count = Math.min(block.position() - offset, target.remaining());
+            if (count <= 0) {
+                return false;
+            }
+            target.put(block.slice(offset, count));
+            at += count;
+        }
+        return true;
+    }
+
+    private void load(long start) {
+        blockStart = start;
+        try {
+            if (file == null) {
+                file = directory.openUncached(name);
+            }
+            file.read(start, block.clear());
+            readBytes += block.position();
+        } catch (IOException _) {
+            block.clear();
+        }
+    }
+
+    long readBytes() {
+        return readBytes;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+}
