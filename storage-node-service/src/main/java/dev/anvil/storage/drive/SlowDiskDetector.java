@@ -14,11 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
@@ -41,11 +44,24 @@ final class SlowDiskDetector {
 
     private final LocalDrives drives;
     private final Supplier<ClusterView> view;
+    private final LongSupplier nanoClock;
+    private final ThreadFactory threads;
     private final Map<Long, Round> rounds = new HashMap<>();
 
+    @Autowired
     SlowDiskDetector(LocalDrives drives, Optional<Supplier<ClusterView>> view) {
+        this(
+                drives,
+                view.orElse(() -> ClusterView.EMPTY),
+                System::nanoTime,
+                Thread.ofPlatform().daemon().name("disk-probe").factory());
+    }
+
+    SlowDiskDetector(LocalDrives drives, Supplier<ClusterView> view, LongSupplier nanoClock, ThreadFactory threads) {
         this.drives = drives;
-        this.view = view.orElse(() -> ClusterView.EMPTY);
+        this.view = view;
+        this.nanoClock = nanoClock;
+        this.threads = threads;
     }
 
     void probeDisks() {
@@ -79,7 +95,8 @@ final class SlowDiskDetector {
                     .mapToLong(drive -> drive.status().usedBytes())
                     .sum();
             long written = last == null ? 0 : used - last.usedBytes();
-            Thread thread = Thread.ofPlatform().daemon().name("disk-probe").start(() -> probe(onDisk, written, peers));
+            Thread thread = threads.newThread(() -> probe(onDisk, written, peers));
+            thread.start();
             rounds.put(disk, new Round(thread, used));
         }
     }
@@ -108,17 +125,20 @@ final class SlowDiskDetector {
         }
     }
 
-    private static DiskSpeed.Probe measure(Drive drive, long writtenBytes) throws IOException {
+    private DiskSpeed.Probe measure(Drive drive, long writtenBytes) throws IOException {
         long accessesBefore = drive.budget().load().accesses();
-        long began = System.nanoTime();
+        long began = nanoClock.getAsLong();
         drive.probe();
-        long ended = System.nanoTime();
+        long ended = nanoClock.getAsLong();
         long accesses = drive.budget().load().accesses() - accessesBefore;
         for (int i = 0; i < WAKE_UPS; i++) {
             LockSupport.parkNanos(NAP_NANOS);
         }
         return new DiskSpeed.Probe(
-                Duration.ofNanos(ended - began), Duration.ofNanos(System.nanoTime() - ended), accesses, writtenBytes);
+                Duration.ofNanos(ended - began),
+                Duration.ofNanos(nanoClock.getAsLong() - ended),
+                accesses,
+                writtenBytes);
     }
 
     private static DriveId idOf(Drive drive) {
