@@ -2,7 +2,8 @@
  * deletion, the reclaims and the sweep, with a crash or a pause between any two steps. The model checks that a live blob has all
  * its shards, and that they belong to its scheme. blob_lifecycle.pml explains the rules.
  *
- * RULE VERSION  shards are replaced only if the placement is the one that the worker has read. -DBREAK_VERSION disables it.
+ * RULE VERSION  shards are replaced only if the placement is the one that the worker has read, and has the scheme from
+ *               which it computed them. -DBREAK_VERSION disables it.
  */
 #define SHARDS 6           /* 0, 1: the put; 2: the move; 3: the repair; 4, 5: the rewrite */
 #define A_COMMIT 0
@@ -38,15 +39,16 @@ inline commit()    { placement++; assert(intact(slot[0]) && intact(slot[1])) }
 
 proctype Clock() { do :: atomic { now < T_MAX -> now++ } :: else -> break od }
 
-/* A move retires the replaced shard, and deletes the new one after a refusal. A repair leaves both to the sweep. */
+/* A move retires the replaced shard, and a repair leaves it to the sweep. Both delete the new one after a refusal. */
 proctype Replace(byte s; bool isMove) {
   byte seen; bit seenScheme; bool refused;
   atomic { seen = placement; seenScheme = scheme };
-  atomic { write(s, seenScheme) };
+  /* After a conflict, the worker reads the placement again. */
+  atomic { write(s, seenScheme); if :: scheme == seenScheme -> seen = placement :: else fi };
   atomic {
     if
     :: live && unchanged && young(s) -> retired[slot[1]] = isMove; slot[1] = s; commit()
-    :: else -> refused = isMove
+    :: else -> refused = true
     fi;
     seen = 0; seenScheme = 0 };
   if :: atomic { refused -> erase(s) } :: else fi
@@ -54,9 +56,8 @@ proctype Replace(byte s; bool isMove) {
 
 proctype Rewrite() {
   byte seen; bool refused;
-  seen = placement;
   atomic { write(4, 1) };
-  atomic { write(5, 1) };
+  atomic { write(5, 1); seen = placement };
   atomic {
     if
     :: live && unchanged && young(4) && young(5) ->

@@ -373,12 +373,12 @@ create table task (
 -- starts long before its default of a fifth of the table.
 ) with (autovacuum_vacuum_scale_factor = 0.01, autovacuum_analyze_scale_factor = 0.05);
 -- Tasks that can be leased, the oldest first: those that are due, and those whose lease has run out.
-create index task_leasable on task (region, priority, coalesce(lease_until, due)) where state <> 'DEAD_LETTER';
+create index task_leasable on task (region, priority, coalesce(lease_until, due), task_id) where state <> 'DEAD_LETTER';
 create index task_dead on task (task_id) where state = 'DEAD_LETTER';
 -- Finds the task of a bucket's lifecycle: type EXPIRE.
 create index task_expiry on task (region, subject) where type = 4;
 -- Finds the repair tasks of a blob: type REPAIR_BLOB.
 create index task_repair on task (region, subject) where type = 2;
--- DRAIN, SWEEP_DRIVE and REBALANCE are requested, not caused by a change in a catalogue. A repeated request finds the
+-- SWEEP_DRIVE and REBALANCE are requested, not caused by a change in a catalogue. A repeated request finds the
 -- task that exists.
-create unique index task_requested on task (region, type, subject) where type in (6, 7, 8) and outbox_id is null;
+create unique index task_requested on task (region, type, subject) where type in (7, 8) and outbox_id is null;

@@ -150,55 +150,13 @@ begin
     where not exists (select from blob b where b.blob_id = wanted.id and b.state <> blob_forgotten());
 end $$;
 
--- Puts a new shard into a slot of a live blob, if its placement did not change since the caller read it and rule C
--- allows the shard.
-create or replace function swap_shard(
-    p_blob uuid, p_slot integer, p_placement_version integer, p_drive_and_shard bytea, p_stray boolean,
-    p_birth timestamptz, p_commit_age interval
-) returns text
-language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
-declare
-    known blob;
-    before bytea;
-    refusal text;
-begin
-    select * into known from blob where blob_id = p_blob for update;
-    if not found or known.state <> blob_live() then
-        return 'LOST';
-    elsif p_slot < 0 or p_slot * 32 >= length(known.placement) then
-        return 'INVALID_ARGUMENT';
-    end if;
-    before := substr(known.placement, p_slot * 32 + 1, 32);
-    if before = p_drive_and_shard then
-        return 'OK';
-    elsif known.placement_version <> p_placement_version then
-        return 'LOST';
-    end if;
-    refusal := check_id_ages(p_birth, p_birth, p_commit_age);
-    if refusal is not null then
-        return refusal;
-    end if;
-    update blob set
-        placement = overlay(placement placing p_drive_and_shard from p_slot * 32 + 1),
-        placement_version = placement_version + 1,
-        repair_noted = null
-    where blob_id = p_blob;
-    delete from stray_shard
-    where shard_id = encode(substr(before, 17, 16), 'hex')::uuid
-        and drive_id = encode(substr(before, 1, 16), 'hex')::uuid;
-    perform note_repaired_shard(p_blob, before);
-    if p_stray then
-        perform record_stray_shards(p_blob, p_drive_and_shard);
-    end if;
-    return 'OK';
-end $$;
-
 -- Puts new shards into slots of a live blob, if its placement did not change since the caller read it and rule C allows
 -- them. A slot of zeros in p_new keeps its shard; with another scheme or unit size every slot must be given. The
--- replaced shards become the dead blob p_retired, which is kept for backups unless their drives need the space.
+-- replaced shards become the dead blob p_retired, which is kept for backups unless their drives need the space. Those
+-- in the slots p_lost are left to the sweep instead, because their drives may never confirm a deletion.
 create or replace function replace_shards(
-    p_new new_blob, p_placement_version integer, p_retired uuid, p_needs_space boolean, p_commit_age interval,
-    p_reclaim_delay interval
+    p_new new_blob, p_placement_version integer, p_lost integer[], p_retired uuid, p_needs_space boolean,
+    p_commit_age interval, p_reclaim_delay interval
 ) returns text
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -207,6 +165,8 @@ declare
     same_coding boolean;
     merged bytea;
     is_valid boolean;
+    lost_slot integer;
+    lost bytea;
     refusal text;
 begin
     select * into known from blob where blob_id = p_new.blob_id for update;
@@ -241,6 +201,15 @@ begin
         repair_noted = null
     where blob_id = p_new.blob_id;
     perform record_stray_shards(p_new.blob_id, p_new.strays);
+    foreach lost_slot in array p_lost loop
+        lost := substr(known.placement, lost_slot * 32 + 1, 32);
+        continue when position(lost in merged) > 0;
+        delete from stray_shard
+        where shard_id = encode(substr(lost, 17, 16), 'hex')::uuid
+            and drive_id = encode(substr(lost, 1, 16), 'hex')::uuid;
+        perform note_repaired_shard(p_new.blob_id, lost);
+        known.placement := overlay(known.placement placing nothing from lost_slot * 32 + 1);
+    end loop;
     perform retire_shards(known, merged, p_retired, p_needs_space, p_reclaim_delay);
     return 'OK';
 end $$;
@@ -258,6 +227,9 @@ begin
     select string_agg(case when position(slot in p_placement) > 0 then nothing else slot end, '' order by at)
     into retired
     from generate_series(0, length(p_former.placement) - 32, 32) as at, substr(p_former.placement, at + 1, 32) as slot;
+    if btrim(retired, nothing) = '' then
+        return;
+    end if;
     insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement, retired_from)
     values (p_retired, p_former.length, clock_timestamp(), clock_timestamp() + delay - p_reclaim_delay, 0,
         p_former.unit_bytes, p_former.data, p_former.parity, blob_dead(), retired, p_former.blob_id);
@@ -276,8 +248,8 @@ begin
     end if;
 end $$;
 
--- Puts a repair task into the outbox, at most one per blob within p_quiet. A successful swap_shard allows the next one
--- at once.
+-- Puts a repair task into the outbox, at most one per blob within p_quiet. A successful replace_shards allows the next
+-- one at once.
 create or replace function note_damage(p_blob uuid, p_quiet interval) returns void
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin

@@ -1,3 +1,6 @@
+create or replace function has_open_ranges() returns boolean language sql stable
+as $$ select exists (select from rebalance_range where not finished or scan_after is not null) $$;
+
 -- Starts a pass if the last one is finished, and it was for other drives or started more than p_repeat ago. The blobs
 -- are divided into at most 256 ranges with about the same number of blobs, at least p_range_blobs. The bounds come from
 -- a sample of about 2,000 pages, so the cost does not depend on the size of the table.
@@ -10,8 +13,9 @@ declare
 begin
     perform from rebalancing
     where not paused and (drives_hash is distinct from p_drives_hash or started < clock_timestamp() - p_repeat)
+        and not has_open_ranges()
     for update;
-    if not found or exists (select from rebalance_range where not finished) then
+    if not found or has_open_ranges() then
         return;
     end if;
     update rebalancing set pass = pass + 1, drives_hash = p_drives_hash, started = clock_timestamp();
@@ -36,4 +40,29 @@ begin
     ) as bound
     where id is not null
     window by_id as (order by id);
+    update rebalance_range set scan_after = after_id;
 end $$;
+
+-- Repeats the scan for drains and exposed blobs, up to the newest blob, if the last one ended more than p_pause ago.
+-- Rebalanced ranges stay finished. The pass gets a new number, so that running tasks cannot overwrite the positions.
+create or replace function repeat_urgent_scan(p_pause interval) returns void language plpgsql as $$
+declare
+    newest uuid := (select blob_id from blob order by blob_id desc limit 1);
+begin
+    update rebalancing set pass = pass + 1
+    where newest is not null and not exists (
+        select from rebalance_range
+        where scan_after is not null or scan_ended between clock_timestamp() - p_pause and clock_timestamp());
+    if found then
+        insert into rebalance_range as r (number, after_id, last_id, finished)
+        select coalesce(max(number), 0), '00000000-0000-7000-8000-000000000000', newest, true from rebalance_range
+        on conflict (number) do update set last_id = greatest(r.last_id, newest);
+        update rebalance_range set scan_after = after_id;
+    end if;
+end $$;
+
+-- Whether less urgent moves must wait: they would take the space that repairs, drains and exposed blobs need.
+create or replace function has_urgent_moves() returns boolean language sql stable as $$
+    select exists (select from rebalance_range where scan_after is not null)
+        or exists (select from census_range where window_places > 0)
+$$;

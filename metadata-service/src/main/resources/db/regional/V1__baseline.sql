@@ -822,8 +822,14 @@ create table rebalance_range (
     number integer primary key,
     after_id uuid not null,
     last_id uuid not null,
+    -- The position of the scan for drains and exposed blobs, which comes first. Null when it has ended.
+    scan_after uuid,
+    scan_ended timestamptz,
+    -- The draining drives whose shards that scan could not move, and one of the reasons.
+    delayed_drives text[] not null default '{}',
+    drain_obstacle text not null default '',
+    -- Whether the rebalancing has ended.
     finished boolean not null default false,
-    waiting boolean not null default false,
     moved_bytes bigint not null default 0,
     -- Null until a worker has examined the range.
     remaining_bytes bigint,

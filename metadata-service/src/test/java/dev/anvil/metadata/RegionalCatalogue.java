@@ -12,6 +12,7 @@ import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobSqlParameters;
@@ -51,6 +52,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -294,5 +296,11 @@ public final class RegionalCatalogue implements AutoCloseable {
     @Override
     public void close() {
         pool.close();
+    }
+
+    /** Returns the replacement of one lost shard of a blob that {@link #put} has stored. */
+    public static ShardReplacement repair(BlobId blob, int slot, int placementVersion, ShardPlacement shard) {
+        BlobLayout shards = new BlobLayout(blob, 1, SCHEME, UNIT_BYTES, Map.of(slot, shard));
+        return new ShardReplacement(shards, placementVersion, Set.of(slot), false);
     }
 }

@@ -6,6 +6,7 @@ import dev.anvil.admin.v1.Drive;
 import dev.anvil.admin.v1.DriveShards;
 import dev.anvil.admin.v1.GetDrainPreviewRequest;
 import dev.anvil.admin.v1.GetDrainPreviewResponse;
+import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.ConsentMixin;
@@ -96,7 +97,8 @@ final class Drain {
                 if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
                     throw new CommandFailure("the drain of " + label + " was cancelled");
                 }
-                String delay = despiteHandover(() -> DrainDelays.read(server.tasks()::listTasks))
+                String delay = despiteHandover(() -> DrainDelays.of(
+                                server.tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance())))
                         .ofAny(drives)
                         .orElse(reported);
                 if (!delay.equals(reported)) {

@@ -24,7 +24,7 @@ public final class RebalancingProgressFormatter {
                 "checking where objects are stored";
             case REBALANCING_STATE_MOVING ->
                 "moving" + progress + end(Duration.ofSeconds(rebalancing.getRemainingSeconds()));
-            case REBALANCING_STATE_WAITING -> "waiting for repairs or drains" + progress;
+            case REBALANCING_STATE_WAITING -> "waiting for repairs" + progress;
             case REBALANCING_STATE_PAUSED -> "paused" + progress + "; continue with `anvil admin rebalance resume`";
         };
         return rebalancing.getFailedBlobs() == 0

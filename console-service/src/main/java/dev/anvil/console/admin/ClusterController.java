@@ -217,7 +217,9 @@ final class ClusterController {
         List<String> drives = counts.stream().map(DriveShards::getDriveId).toList();
         model.addAttribute(
                 "obstacle",
-                DrainDelays.read(server.tasks()::listTasks).ofAny(drives).orElse(null));
+                DrainDelays.of(server.tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()))
+                        .ofAny(drives)
+                        .orElse(null));
         long left = counts.stream().mapToLong(DriveShards::getShards).sum();
         model.addAttribute("node", node);
         model.addAttribute("shards", ProgressEstimate.of(clock.instant(), since, first, left));

@@ -16,9 +16,8 @@ public final class TaskWords {
             case "reclaim-blob" -> "Free space";
             case "repair-blob" -> "Repair data";
             case "expire" -> "Apply lifecycle rules";
-            case "drain" -> "Drain a drive";
             case "sweep-drive" -> "Clean up a drive";
-            case "rebalance" -> "Rebalance";
+            case "rebalance" -> "Drain or rebalance";
             default -> type;
         };
     }
@@ -37,7 +36,7 @@ public final class TaskWords {
         String kind = switch (task.getType()) {
             case TASK_TYPE_RECLAIM_BLOB, TASK_TYPE_REPAIR_BLOB -> "Blob ";
             case TASK_TYPE_EXPIRE -> "Bucket ";
-            case TASK_TYPE_DRAIN, TASK_TYPE_SWEEP_DRIVE -> "Drive ";
+            case TASK_TYPE_SWEEP_DRIVE -> "Drive ";
             case TASK_TYPE_REBALANCE -> "Pass and range ";
             case TASK_TYPE_UNSPECIFIED, UNRECOGNIZED -> "";
         };

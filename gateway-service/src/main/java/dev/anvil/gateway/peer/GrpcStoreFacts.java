@@ -8,6 +8,7 @@ import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksRequest;
 import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.EventTargetStatus;
+import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetViewRequest;
@@ -22,6 +23,7 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.ListMassDeletionsRequest;
 import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.metadata.v1.ListSharedFindingsRequest;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.ShareFindingsRequest;
 import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc;
@@ -74,7 +76,8 @@ final class GrpcStoreFacts implements StoreFacts {
 
     @Override
     public DrainDelays drainDelays() {
-        return callWithRetries(() -> DrainDelays.read(TaskQueueGrpc.newBlockingStub(metadata)::listTasks));
+        return callWithRetries(() -> DrainDelays.of(RebalancingCatalogueGrpc.newBlockingStub(metadata)
+                .getRebalancing(GetRebalancingRequest.getDefaultInstance())));
     }
 
     @Override

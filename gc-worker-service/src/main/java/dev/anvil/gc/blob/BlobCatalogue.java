@@ -1,11 +1,10 @@
 package dev.anvil.gc.blob;
 
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.model.BlobId;
-import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
-import dev.anvil.model.ShardPlacement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,21 +26,8 @@ public interface BlobCatalogue {
      */
     Set<BlobId> forget(Map<BlobId, List<ShardId>> deletedShards);
 
-    /**
-     * Records a new shard for a position in the stripe.
-     *
-     * @return false if the blob is no longer live, or its placement has changed since it was read
-     */
-    boolean swap(BlobId blob, int slot, int placementVersion, ShardPlacement replacement);
-
-    /**
-     * Records new shards instead of existing ones, which are then reclaimed.
-     *
-     * @param replacements some shards with the scheme of the blob, or all shards with another one
-     * @param needsSpace whether the replaced shards are deleted even if a backup refers to them
-     * @return false if the blob is no longer live, or its placement has changed since it was read
-     */
-    boolean replace(BlobLayout replacements, int placementVersion, boolean needsSpace);
+    /** Returns false if the blob is no longer live, or its placement has changed since it was read. */
+    boolean replace(ShardReplacement replacement);
 
     /** Returns the first live blobs after {@code after} and up to {@code last}, ordered by id. */
     List<BlobStatus.Live> liveBlobs(BlobId after, BlobId last, int limit);

@@ -23,12 +23,10 @@ class LeaseConfiguration {
             TaskQueueClient queue,
             List<TaskHandler> handlers,
             List<TaskBatchHandler> batchHandlers,
-            UrgentWork urgentWork,
             WorkerSettings settings,
             InstantSource clock,
             MeterRegistry meters) {
-        List<TaskHandler> observed = handlers.stream().map(urgentWork::observe).toList();
-        return new Worker(queue, observed, batchHandlers, settings, clock, new TaskMeters(meters));
+        return new Worker(queue, handlers, batchHandlers, settings, clock, new TaskMeters(meters));
     }
 
     @Bean

@@ -12,7 +12,11 @@ public record RetryDelay(Duration min, Duration max) {
     private static final int FRACTION = 4;
 
     public Duration delayFor(Task task, Instant now) {
-        Duration delay = Duration.between(task.created(), now).dividedBy(FRACTION);
+        return delayAfter(Duration.between(task.created(), now));
+    }
+
+    public Duration delayAfter(Duration age) {
+        Duration delay = age.dividedBy(FRACTION);
         if (delay.compareTo(min) < 0) {
             return min;
         }

@@ -48,16 +48,8 @@ public final class Worker implements AutoCloseable {
     private final LeaseRenewer renewer;
     private final TaskOutcomeReporter reporter;
     private final LeasedQueueConsumer<List<Task>> consumer;
-    /**
-     * These long tasks occupy at most half of the places, so that urgent repairs and deletions do not wait for them.
-     * Drains have their own share, because an operator waits for them.
-     */
-    private final Semaphore drains;
-
+    /** Long tasks occupy at most a quarter of the places, so that urgent repairs and deletions do not wait for them. */
     private final Semaphore scans;
-
-    /** Rebalancing can take weeks, so it has a place of its own. Its pace is defined for one task per worker. */
-    private final Semaphore rebalancing = new Semaphore(1);
 
     private final BackgroundTask poller;
     private volatile boolean stopping;
@@ -83,10 +75,7 @@ public final class Worker implements AutoCloseable {
         this.consumer = new LeasedQueueConsumer<>(
                 "task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform, List::toString);
         this.poller = new BackgroundTask("task-poller", consumer);
-        int quarter = settings.concurrency() / 4;
-        this.drains = new Semaphore(Math.max(1, quarter));
-        // Small workers have a single place for all long tasks.
-        this.scans = quarter == 0 ? drains : new Semaphore(quarter);
+        this.scans = new Semaphore(Math.max(1, settings.concurrency() / 4));
         // Counts running tasks instead of occupied places, because places are also occupied while waiting for tasks.
         meters.running(() -> renewer.held().size());
     }
@@ -185,18 +174,17 @@ public final class Worker implements AutoCloseable {
         if (handler == null) {
             return new TaskOutcome.Postponed(settings.unknownAfter(), "this worker has no handler for " + task.type());
         }
-        if (!task.type().isScan()) {
+        // Drains and rebalancing can take days, so their handler has a place of its own.
+        if (!task.type().isScan() || task.type() == TaskType.REBALANCE) {
             return handler.handle(task, lease);
         }
-        Semaphore places =
-                task.type() == TaskType.DRAIN ? drains : task.type() == TaskType.REBALANCE ? rebalancing : scans;
-        if (!places.tryAcquire()) {
+        if (!scans.tryAcquire()) {
             return new TaskOutcome.Postponed(LONG_TASK_DELAY, "this worker is busy with other long tasks");
         }
         try {
             return handler.handle(task, lease);
         } finally {
-            places.release();
+            scans.release();
         }
     }
 

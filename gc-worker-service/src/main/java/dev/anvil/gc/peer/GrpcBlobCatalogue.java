@@ -1,6 +1,7 @@
 package dev.anvil.gc.peer;
 
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
@@ -12,27 +13,21 @@ import dev.anvil.metadata.v1.ClassifyShardsRequest;
 import dev.anvil.metadata.v1.DeletedShards;
 import dev.anvil.metadata.v1.ForgetShardsRequest;
 import dev.anvil.metadata.v1.ListLiveBlobsRequest;
-import dev.anvil.metadata.v1.ListPlacementsRequest;
-import dev.anvil.metadata.v1.ListPlacementsResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
 import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.metadata.v1.NoteIntactShardsRequest;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
-import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.model.BlobId;
-import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
-import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import io.grpc.Channel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
@@ -83,24 +78,14 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
                         .getForgottenList()));
     }
 
-    @Override
-    public boolean swap(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {
-        SwapShardRequest request = SwapShardRequest.newBuilder()
-                .setBlobId(IdBytesConverter.of(blob))
-                .setSlot(slot)
-                .setPlacementVersion(placementVersion)
-                .setReplacement(BlobProtoConverter.message(replacement))
-                .build();
-        return CatalogueCallExecutor.callOnce(() -> stub.swapShard(request).getSwapped());
-    }
-
     /** The call is never repeated, so a refusal proves that the catalogue does not refer to the new shards. */
     @Override
-    public boolean replace(BlobLayout replacements, int placementVersion, boolean needsSpace) {
+    public boolean replace(ShardReplacement replacement) {
         ReplaceShardsRequest request = ReplaceShardsRequest.newBuilder()
-                .setReplacements(BlobProtoConverter.message(replacements))
-                .setPlacementVersion(placementVersion)
-                .setNeedsSpace(needsSpace)
+                .setReplacements(BlobProtoConverter.message(replacement.shards()))
+                .setPlacementVersion(replacement.placementVersion())
+                .addAllLostSlots(replacement.lostSlots())
+                .setNeedsSpace(replacement.needsSpace())
                 .build();
         return CatalogueCallExecutor.callOnce(() -> stub.replaceShards(request).getReplaced());
     }
@@ -135,19 +120,6 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
                     "the metadata service reported garbage shards that were not in the request");
         }
         return garbage;
-    }
-
-    @Override
-    public Page page(Optional<BlobId> after, int limit) {
-        ListPlacementsRequest.Builder request =
-                ListPlacementsRequest.newBuilder().setLimit(limit);
-        after.ifPresent(blob -> request.setAfter(IdBytesConverter.of(blob)));
-        ListPlacementsResponse response = CatalogueCallExecutor.callOnce(() -> stub.listPlacements(request.build()));
-        return new Page(
-                response.getBlobsList().stream()
-                        .map(BlobProtoConverter::placement)
-                        .toList(),
-                response.getMore());
     }
 
     @Override

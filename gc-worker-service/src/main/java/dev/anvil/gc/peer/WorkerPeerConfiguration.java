@@ -3,7 +3,6 @@ package dev.anvil.gc.peer;
 import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobIoStatistics;
-import dev.anvil.blob.BlobRepairer;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.DrivesClient;
@@ -125,11 +124,6 @@ class WorkerPeerConfiguration {
     @Bean
     BlobIo blobIo(DrivesClient drives, ErasureCoding coding, BufferPool buffers, InstantSource clock) {
         return new BlobIo(drives, coding, BlobIoSettings.DEFAULT, buffers, clock).at(Urgency.BACKGROUND);
-    }
-
-    @Bean
-    BlobRepairer blobRepairer(BlobIo blobs) {
-        return blobs.repairer();
     }
 
     @Bean

@@ -3,14 +3,12 @@ package dev.anvil.gc.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.ShardInspector;
-import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -68,11 +66,6 @@ class CorruptShardReporterTest {
     }
 
     private final class Placements implements ShardPlacementClient {
-        @Override
-        public Page page(Optional<BlobId> after, int limit) {
-            throw new UnsupportedOperationException("only drains list the placements");
-        }
-
         @Override
         public int noteBroken(DriveId reported, List<ShardId> shards, String reason) {
             reports.add(shards);

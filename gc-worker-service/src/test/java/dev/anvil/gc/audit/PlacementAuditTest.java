@@ -157,11 +157,6 @@ class PlacementAuditTest {
         }
 
         @Override
-        public Page page(Optional<BlobId> after, int limit) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
         public void noteSeenEpoch(DriveId on, long epoch) {
             throw new UnsupportedOperationException();
         }

@@ -1,6 +1,7 @@
 package dev.anvil.gc.blob;
 
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 
 /** A catalogue of a few blobs that follows the rules of the real one. */
 public final class FakeCatalogue implements BlobCatalogue {
-    public final Map<BlobId, BlobStatus> blobs = new HashMap<>();
+    public final Map<BlobId, BlobStatus> blobs = new ConcurrentHashMap<>();
 
     /** The number of blobs in each batch request. */
     public final List<Integer> batches = new ArrayList<>();
@@ -48,6 +49,8 @@ public final class FakeCatalogue implements BlobCatalogue {
     /** Whether the space of replaced shards was needed at once. */
     public final Set<Boolean> neededSpace = new HashSet<>();
 
+    /** The replacements that have succeeded. */
+    public final List<ShardReplacement> commits = new ArrayList<>();
     /** Whether replacements are executed, but fail for the caller. */
     public boolean losesAnswers;
 
@@ -99,23 +102,25 @@ public final class FakeCatalogue implements BlobCatalogue {
             blobs.remove(blob);
             return true;
         }
-        blobs.put(blob, new BlobStatus.Dead(with(dead.layout(), left), Duration.ZERO));
+        blobs.put(blob, new BlobStatus.Dead(dead.layout().withShards(left), Duration.ZERO));
         return false;
     }
 
-    @Override
+    /** The repair of another worker. */
     public synchronized boolean swap(BlobId blob, int slot, int placementVersion, ShardPlacement fresh) {
         if (!(lookUp(blob) instanceof BlobStatus.Live live) || live.placementVersion() != placementVersion) {
             return false;
         }
         Map<Integer, ShardPlacement> shards = new HashMap<>(live.layout().shards());
         shards.put(slot, fresh);
-        blobs.put(blob, new BlobStatus.Live(with(live.layout(), shards), placementVersion + 1));
+        blobs.put(blob, new BlobStatus.Live(live.layout().withShards(shards), placementVersion + 1));
         return true;
     }
 
     @Override
-    public boolean replace(BlobLayout replacements, int placementVersion, boolean needsSpace) {
+    public synchronized boolean replace(ShardReplacement replacement) {
+        BlobLayout replacements = replacement.shards();
+        int placementVersion = replacement.placementVersion();
         if (refusal.isPresent()) {
             throw refusal.get().failure();
         }
@@ -128,8 +133,9 @@ public final class FakeCatalogue implements BlobCatalogue {
                         ? live.layout().shards()
                         : Map.of());
         shards.putAll(replacements.shards());
-        blobs.put(replacements.blob(), new BlobStatus.Live(with(replacements, shards), placementVersion + 1));
-        neededSpace.add(needsSpace);
+        blobs.put(replacements.blob(), new BlobStatus.Live(replacements.withShards(shards), placementVersion + 1));
+        neededSpace.add(replacement.needsSpace());
+        commits.add(replacement);
         if (losesAnswers) {
             throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "NO_ANSWER", "the answer was lost");
         }
@@ -177,9 +183,5 @@ public final class FakeCatalogue implements BlobCatalogue {
     @Override
     public void noteIntact(BlobId blob, List<ShardId> shards) {
         intact.addAll(shards);
-    }
-
-    private static BlobLayout with(BlobLayout layout, Map<Integer, ShardPlacement> shards) {
-        return new BlobLayout(layout.blob(), layout.length(), layout.scheme(), layout.unitBytes(), shards);
     }
 }

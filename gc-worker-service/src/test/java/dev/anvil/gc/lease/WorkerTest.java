@@ -120,13 +120,13 @@ class WorkerTest {
     void longTasksLeavePlacesForUrgentOnes() {
         worker = worker(2, Duration.ofSeconds(30), Duration.ofMillis(50));
         handling = (task, _) -> {
-            if (task.type() == TaskType.DRAIN) {
+            if (task.type() == TaskType.SWEEP_DRIVE) {
                 new CountDownLatch(1).await();
             }
             return new TaskOutcome.Done("");
         };
-        queue.add(1, TaskType.DRAIN);
-        queue.add(2, TaskType.DRAIN);
+        queue.add(1, TaskType.SWEEP_DRIVE);
+        queue.add(2, TaskType.SWEEP_DRIVE);
         worker.start();
         await().until(() -> queue.due.isEmpty());
         queue.add(3, TaskType.REPAIR_BLOB);
@@ -345,7 +345,7 @@ class WorkerTest {
     private Worker worker(int places, Duration lease, Duration drain) {
         return new Worker(
                 queue.client,
-                List.of(handler(TaskType.RECLAIM_BLOB), handler(TaskType.REPAIR_BLOB), handler(TaskType.DRAIN)),
+                List.of(handler(TaskType.RECLAIM_BLOB), handler(TaskType.REPAIR_BLOB), handler(TaskType.SWEEP_DRIVE)),
                 List.of(),
                 new WorkerSettings(places, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),
                 InstantSource.system(),

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 
 /**
- * Creates the readers, writers and repairers of blobs. Use one instance per process, because its statistics about slow
+ * Creates the readers, writers and rewriters of blobs. Use one instance per process, because its statistics about slow
  * drives serve all reads.
  */
 public final class BlobIo {
@@ -15,7 +15,6 @@ public final class BlobIo {
 
     private final BlobWriter writer;
     private final BlobReader reader;
-    private final BlobRepairer repairer;
     private final BlobRewriter rewriter;
     private final BlobIoContext context;
     private final InstantSource clock;
@@ -53,7 +52,6 @@ public final class BlobIo {
                 statistics);
         this.reader = new BlobReader(context);
         this.writer = new BlobWriter(context, reader);
-        this.repairer = new StripedRepairer(context, clock);
         this.rewriter = new StripedRewriter(reader, writer, context, clock);
     }
 
@@ -70,10 +68,6 @@ public final class BlobIo {
 
     public BlobReader reader() {
         return reader;
-    }
-
-    public BlobRepairer repairer() {
-        return repairer;
     }
 
     public BlobRewriter rewriter() {

@@ -4,9 +4,28 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
-/** Encodes the content of existing blobs with another scheme. Thread-safe. */
+/** Writes new shards for existing blobs. They count only after the catalogue has recorded them. Thread-safe. */
 public interface BlobRewriter {
+    /**
+     * Writes some slots with one read of the blob. Shards that are lost, or whose drives do not answer, are
+     * reconstructed from the others.
+     *
+     * @param targets drives by slot, which hold no intact shard of the blob
+     * @param refusals learns of the targets that do not accept their shards. The others continue
+     * @return the new shards that are durable
+     * @throws TooFewShardsException if too few shards are readable
+     */
+    BlobLayout copy(
+            BlobLayout blob,
+            Set<Integer> lost,
+            Map<Integer, DriveId> targets,
+            DamageListener damage,
+            BiConsumer<DriveId, ShardException> refusals);
+
     /**
      * Reads the blob and writes its bytes as new shards, one on each drive. When this method returns, all of them are
      * durable; they belong to the blob only after the catalogue has recorded them.

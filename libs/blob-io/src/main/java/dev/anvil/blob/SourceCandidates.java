@@ -15,10 +15,13 @@ final class SourceCandidates {
 
     private final List<ShardSource> all = new ArrayList<>();
 
-    SourceCandidates(BlobIoContext context, BlobLayout blob, SlotSet excluded, Consumer<ShardSource.Arrival> arrivals) {
+    SourceCandidates(BlobIoContext context, BlobLayout blob, SlotSet lost, Consumer<ShardSource.Arrival> arrivals) {
+        List<ShardSource> lastResorts = new ArrayList<>();
         for (int slot = 0; slot < blob.scheme().shards(); slot++) {
             ShardPlacement shard = blob.shards().get(slot);
-            if (shard != null && !excluded.contains(slot)) {
+            if (shard != null && lost.contains(slot)) {
+                lastResorts.add(new ShardSource(context, slot, shard, arrivals));
+            } else if (shard != null) {
                 boolean isPreferred = context.drives().isLikelyReachable(shard.drive())
                         && !context.drives().isSuspect(shard.drive())
                         && !context.drives().isSlow(shard.drive())
@@ -28,6 +31,7 @@ final class SourceCandidates {
         }
         all.addAll(preferred);
         all.addAll(fallbacks);
+        all.addAll(lastResorts);
     }
 
     List<ShardSource> all() {

@@ -40,7 +40,7 @@ final class StripeReader implements AutoCloseable {
 
     /**
      * @param wanted the slots that the caller can use directly; if empty, any {@code k} slots will do
-     * @param excluded slots that must not be read
+     * @param lost slots that are read last; most units of a corrupt shard are still intact
      */
     StripeReader(
             BlobIoContext context,
@@ -48,7 +48,7 @@ final class StripeReader implements AutoCloseable {
             int firstStripe,
             int end,
             SlotSet wanted,
-            SlotSet excluded,
+            SlotSet lost,
             DamageListener listener) {
         this.context = context;
         this.blob = blob;
@@ -57,7 +57,7 @@ final class StripeReader implements AutoCloseable {
         this.listener = listener;
         this.next = firstStripe;
         this.end = end;
-        this.sources = new SourceCandidates(context, blob, excluded, this::onArrival);
+        this.sources = new SourceCandidates(context, blob, lost, this::onArrival);
     }
 
     boolean hasNext() {

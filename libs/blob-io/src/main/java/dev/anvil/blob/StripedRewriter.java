@@ -7,8 +7,11 @@ import dev.anvil.model.RedundancyScheme;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Passes the bytes of a blob from a reader to a write, with one stripe in memory. */
 final class StripedRewriter implements BlobRewriter {
@@ -22,6 +25,19 @@ final class StripedRewriter implements BlobRewriter {
         this.writer = writer;
         this.context = context;
         this.clock = clock;
+    }
+
+    @Override
+    public BlobLayout copy(
+            BlobLayout blob,
+            Set<Integer> lost,
+            Map<Integer, DriveId> targets,
+            DamageListener damage,
+            BiConsumer<DriveId, ShardException> refusals) {
+        if (!Collections.disjoint(blob.without(lost).drives().values(), targets.values())) {
+            throw new IllegalArgumentException("one of " + targets + " already has a shard of blob " + blob.blob());
+        }
+        return new ShardCopy(context, blob, refusals).write(lost, targets, clock.instant(), damage);
     }
 
     @Override

@@ -292,7 +292,7 @@ final class AcknowledgementTest extends OnFakeDrives {
         onNode(0, drive -> drive.promising = false);
 
         assertThatThrownBy(() -> put(SMALL)).isInstanceOf(TooFewDrivesException.class);
-        assertThatThrownBy(() -> blobs.repairer().rebuild(blob, 0, all.getFirst(), damages::add))
+        assertThatThrownBy(() -> new SingleShard(blobs).rebuild(blob, 0, all.getFirst(), damages::add))
                 .isInstanceOf(ShardException.class);
         assertThatThrownBy(() -> blobs.rewriter().rewrite(blob, FOUR_TWO, all, damages::add))
                 .isInstanceOf(ShardException.class);

@@ -12,9 +12,11 @@ import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +34,7 @@ final class BlobRepairTest extends OnFakeDrives {
             ShardPlacement old = blob.shard(slot).orElseThrow();
             DriveId target = drives.add(1).getFirst();
             drives.get(old.drive()).trouble = Trouble.DEAD;
-            ShardPlacement fresh = io.repairer().rebuild(blob, slot, target, damages::add);
+            ShardPlacement fresh = new SingleShard(io).rebuild(blob, slot, target, damages::add);
             assertThat(fresh.shard()).isNotEqualTo(old.shard());
             List<byte[]> before = drives.get(old.drive()).sealed.get(old.shard());
             List<byte[]> after = drives.get(target).sealed.get(fresh.shard());
@@ -54,7 +56,7 @@ final class BlobRepairTest extends OnFakeDrives {
         BlobLayout blob = write(new RedundancyScheme(1, 0), List.of(only), body);
         DriveId target = drives.add(1).getFirst();
 
-        ShardPlacement fresh = io.repairer().move(blob, 0, target, damages::add);
+        ShardPlacement fresh = new SingleShard(io).move(blob, 0, target, damages::add);
 
         assertThat(fresh.drive()).isEqualTo(target);
         drives.get(only).trouble = Trouble.DEAD;
@@ -72,9 +74,42 @@ final class BlobRepairTest extends OnFakeDrives {
             List<byte[]> before = List.copyOf(drives.get(old.drive()).sealed.get(old.shard()));
             DriveId target = drives.add(1).getFirst();
             drives.get(old.drive()).trouble = Trouble.DEAD;
-            ShardPlacement fresh = io.repairer().move(blob, slot, target, damages::add);
+            ShardPlacement fresh = new SingleShard(io).move(blob, slot, target, damages::add);
             assertThat(drives.get(target).sealed.get(fresh.shard())).containsExactlyElementsOf(before);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 30 * UNIT + 3})
+    void writesSeveralSlotsTogetherAlthoughOneTargetRefuses(int length) throws IOException {
+        BlobLayout blob = write(FOUR_TWO, drives.add(6), bytes(length));
+        List<DriveId> targets = drives.add(3);
+        drives.get(targets.get(1)).trouble = Trouble.DEAD;
+        List<DriveId> refused = new ArrayList<>();
+
+        BlobLayout written = io.rewriter()
+                .copy(
+                        blob.without(Set.of(0, 1)),
+                        Set.of(0, 1),
+                        Map.of(0, targets.get(0), 1, targets.get(1), 2, targets.get(2)),
+                        damages::add,
+                        (drive, _) -> refused.add(drive));
+
+        assertThat(refused).containsExactly(targets.get(1));
+        assertThat(written.shards()).containsOnlyKeys(0, 2).allSatisfy((slot, fresh) -> {
+            ShardPlacement old = blob.shard(slot).orElseThrow();
+            assertThat(drives.get(fresh.drive()).sealed.get(fresh.shard()))
+                    .containsExactlyElementsOf(drives.get(old.drive()).sealed.get(old.shard()));
+        });
+    }
+
+    @Test
+    void readsAShardThatCountsAsLostIfNothingElseIsLeft() throws IOException {
+        BlobLayout blob = write(FOUR_TWO, drives.add(6), bytes(30 * UNIT)).without(Set.of(1, 2));
+        DriveId target = drives.add(1).getFirst();
+
+        assertThat(new SingleShard(io).rebuild(blob, 0, target, damages::add).drive())
+                .isEqualTo(target);
     }
 
     @Test
@@ -82,18 +117,19 @@ final class BlobRepairTest extends OnFakeDrives {
         List<DriveId> six = drives.add(6);
         BlobLayout blob = write(FOUR_TWO, six, bytes(100));
         DriveId own = blob.shard(0).orElseThrow().drive();
-        assertThatThrownBy(() -> io.repairer().move(blob, 0, own, damages::add)).hasMessageContaining("already");
+        assertThatThrownBy(() -> new SingleShard(io).move(blob, 0, own, damages::add))
+                .hasMessageContaining("already");
     }
 
     @Test
     void refusesRepairWithTooFewShardsOrOntoAUsedDrive() throws IOException {
         List<DriveId> six = drives.add(6);
         BlobLayout blob = write(FOUR_TWO, six, bytes(30 * UNIT));
-        assertThatThrownBy(() -> io.repairer().rebuild(blob, 0, six.get(1), damages::add))
+        assertThatThrownBy(() -> new SingleShard(io).rebuild(blob, 0, six.get(1), damages::add))
                 .hasMessageContaining("already");
-        List.of(1, 2).forEach(i -> drives.get(six.get(i)).sealed.clear());
+        List.of(0, 1, 2).forEach(i -> drives.get(six.get(i)).sealed.clear());
         DriveId target = drives.add(1).getFirst();
-        assertThatThrownBy(() -> io.repairer().rebuild(blob, 0, target, damages::add))
+        assertThatThrownBy(() -> new SingleShard(io).rebuild(blob, 0, target, damages::add))
                 .isInstanceOf(TooFewShardsException.class);
         assertThat(drives.openShards()).isZero();
         assertThat(drives.get(target).sealed).isEmpty();

@@ -43,7 +43,8 @@ class MessageFieldsTest {
                 ObjectVersionSummary.getDefaultInstance(), "key versionId latest deleteMarker size etag lastModified");
         assertNames(
                 RebalancingStatus.getDefaultInstance(),
-                "state movedBytes remainingBytes remainingSeconds failedBlobs started keepsOldShards");
+                "state movedBytes remainingBytes remainingSeconds failedBlobs started keepsOldShards"
+                        + " delayedDrives drainObstacle");
         assertNames(
                 Replication.getDefaultInstance(),
                 "bucket region target targetName targetRegion accessKey prefixes sameVersionIds progress");

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The catalogue's description of a blob, which is sufficient to read it.
@@ -34,6 +37,29 @@ public record BlobLayout(
 
     public Optional<ShardPlacement> shard(int slot) {
         return Optional.ofNullable(shards.get(slot));
+    }
+
+    /** Returns the drives by slot. */
+    public Map<Integer, DriveId> drives() {
+        Map<Integer, DriveId> drives = new TreeMap<>();
+        shards.forEach((slot, shard) -> drives.put(slot, shard.drive()));
+        return drives;
+    }
+
+    public Set<Integer> slotsOf(Predicate<ShardPlacement> filter) {
+        Map<Integer, ShardPlacement> matching = new TreeMap<>(shards);
+        matching.values().removeIf(filter.negate());
+        return matching.keySet();
+    }
+
+    public BlobLayout withShards(Map<Integer, ShardPlacement> others) {
+        return new BlobLayout(blob, length, scheme, unitBytes, others);
+    }
+
+    public BlobLayout without(Set<Integer> slots) {
+        Map<Integer, ShardPlacement> rest = new TreeMap<>(shards);
+        rest.keySet().removeAll(slots);
+        return withShards(rest);
     }
 
     /** Returns the positions that must be repaired, in ascending order. */

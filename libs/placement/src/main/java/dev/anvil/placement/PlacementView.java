@@ -2,11 +2,8 @@ package dev.anvil.placement;
 
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
-import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,33 +88,6 @@ public final class PlacementView {
      */
     public List<DriveId> drivesFor(BlobId blob) {
         return writable.first(MAX_CANDIDATES, blob);
-    }
-
-    /**
-     * Returns drives for an additional shard of an existing blob, best first: it prefers zones and then nodes that hold
-     * the fewest shards of the blob, and excludes drives that already hold one. Repair needs this because the existing
-     * shards may no longer lie on the first drives of {@link #drivesFor}.
-     *
-     * @param parity a node that has this many shards comes last, even if its zone has the fewest
-     */
-    public List<DriveId> drivesForAdditionalShard(BlobId blob, int parity, Collection<DriveId> others) {
-        Map<String, Long> perZone = new HashMap<>();
-        Map<NodeId, Long> perNode = new HashMap<>();
-        for (DriveId other : others) {
-            drive(other).ifPresent(held -> {
-                perZone.merge(held.zone(), 1L, Long::sum);
-                perNode.merge(held.node(), 1L, Long::sum);
-            });
-        }
-        // The sort is stable, so drives that are equally good keep their random order.
-        return drivesFor(blob).stream()
-                .filter(id -> !others.contains(id))
-                .map(byId::get)
-                .sorted(Comparator.comparing((PlacementDrive drive) -> perNode.getOrDefault(drive.node(), 0L) >= parity)
-                        .thenComparingLong(drive -> perZone.getOrDefault(drive.zone(), 0L))
-                        .thenComparingLong(drive -> perNode.getOrDefault(drive.node(), 0L)))
-                .map(PlacementDrive::id)
-                .toList();
     }
 
     /**

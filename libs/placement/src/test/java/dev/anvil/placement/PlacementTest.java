@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -184,7 +187,7 @@ final class PlacementTest {
     }
 
     @Test
-    void repairFindsTheLeastUsedZoneAndNodeAmongTheLimitedCandidates() {
+    void repairFindsTheLeastUsedZoneAndNode() {
         for (BlobId blob : blobs(100)) {
             List<PlacementDrive> drives = unevenCluster(150, 1 + random.nextInt(60), 1 + random.nextInt(6));
             List<PlacementDrive> holders = drives.subList(0, 11);
@@ -196,11 +199,11 @@ final class PlacementTest {
                             .count());
             PlacementView view = new PlacementView(drives);
 
-            DriveId best = view.drivesForAdditionalShard(
-                            blob,
-                            RedundancyScheme.MAX_SHARDS,
-                            holders.stream().map(PlacementDrive::id).toList())
-                    .getFirst();
+            DriveId best = repairTarget(
+                    drives,
+                    blob,
+                    RedundancyScheme.copies(12),
+                    holders.stream().map(PlacementDrive::id).toList());
 
             assertThat(view.drive(best).orElseThrow())
                     .usingComparator(byUse)
@@ -216,6 +219,27 @@ final class PlacementTest {
         assertThat(new PlacementView(drives).drivesFor(BlobId.create(BIRTH)))
                 .hasSize(4)
                 .doesNotHaveDuplicates();
+    }
+
+    private static DriveId repairTarget(
+            List<PlacementDrive> drives, BlobId blob, RedundancyScheme scheme, List<DriveId> others) {
+        List<PlannerDrive> known = drives.stream()
+                .map(drive -> new PlannerDrive(
+                        drive.id(),
+                        drive.node(),
+                        drive.zone(),
+                        drive.id().hashCode(),
+                        PlannerDrive.State.UP,
+                        drive.weight(),
+                        drive.weight(),
+                        0))
+                .toList();
+        Map<Integer, ShardPlacement> shards = new HashMap<>();
+        others.forEach(drive -> shards.put(shards.size() + 1, new ShardPlacement(drive, ShardId.create(BIRTH))));
+        return new ShardPlanner(new PlannerView(known, Set.of(), scheme, BlobLayout::scheme, false), Map.of(), 1, 0)
+                .plan(new BlobLayout(blob, 1, scheme, 1_024, shards), Set.of(0), Set.of(), Goal.REPAIR)
+                .map(plan -> plan.targets().get(0))
+                .orElseThrow();
     }
 
     private List<PlacementDrive> unevenCluster(int size, int nodes, int zones) {
@@ -239,7 +263,7 @@ final class PlacementTest {
         List<DriveId> others =
                 drives.subList(1, 12).stream().map(PlacementDrive::id).toList();
         for (BlobId blob : blobs(20)) {
-            DriveId best = view.drivesForAdditionalShard(blob, 4, others).getFirst();
+            DriveId best = repairTarget(drives, blob, new RedundancyScheme(8, 4), others);
 
             assertThat(view.drive(best).orElseThrow().node())
                     .isEqualTo(drives.getFirst().node());
@@ -255,13 +279,11 @@ final class PlacementTest {
             PlacementDrive lost = view.drive(chosen.get(random.nextInt(SHARDS))).orElseThrow();
             List<DriveId> others =
                     chosen.stream().filter(id -> !id.equals(lost.id())).toList();
-            List<DriveId> candidates = view.drivesForAdditionalShard(blob, 2, others);
-            assertThat(candidates).hasSize(7).doesNotContainAnyElementsOf(others);
-            PlacementDrive best = view.drive(candidates.stream()
-                            .filter(id -> !id.equals(lost.id()))
-                            .findFirst()
-                            .orElseThrow())
+            List<PlacementDrive> remaining =
+                    drives.stream().filter(drive -> !drive.equals(lost)).toList();
+            PlacementDrive best = view.drive(repairTarget(remaining, blob, new RedundancyScheme(4, 2), others))
                     .orElseThrow();
+            assertThat(others).doesNotContain(best.id());
             // Every node had one shard. Only the node with the lost drive can take the new shard without having two.
             assertThat(best.node()).isEqualTo(lost.node());
         }

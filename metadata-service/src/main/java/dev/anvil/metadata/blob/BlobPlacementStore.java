@@ -2,6 +2,7 @@ package dev.anvil.metadata.blob;
 
 import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
@@ -13,14 +14,12 @@ import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
-import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +36,7 @@ public final class BlobPlacementStore {
     private static final int MAX_SHARDS = 10_000;
     private static final int MAX_DRIVES = 1_000;
     private static final int MAX_BLOBS = 1_000;
-    private static final int MAX_SWAPS = 64;
+    private static final int MAX_REPLACEMENTS = 64;
     /** Few enough for one statement to stay far below its timeout. */
     private static final int COUNTED_BLOBS_PER_STATEMENT = 50_000;
     /** Many readers may report the same damage. Reports within this time cause one repair. */
@@ -46,9 +45,8 @@ public final class BlobPlacementStore {
     private final RegionalDatabase database;
     private final ShardAgeSettings settings;
     private final DeletionHalt deletionHalt;
-    private final RequestBatcher<Swap, String> swaps = new RequestBatcher<>(MAX_SWAPS, this::swapAll);
-
-    record Swap(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {}
+    private final RequestBatcher<ShardReplacement, String> replacements =
+            new RequestBatcher<>(MAX_REPLACEMENTS, this::replaceAll);
 
     public BlobPlacementStore(RegionalDatabase database, ShardAgeSettings settings) {
         this.database = database;
@@ -147,7 +145,9 @@ public final class BlobPlacementStore {
         }
     }
 
-    private static boolean isReplaced(String outcome) {
+    /** Returns false if the blob is not live or its placement has changed. Concurrent calls share a transaction. */
+    public boolean replaceShards(ShardReplacement replacement) {
+        String outcome = replacements.execute(replacement);
         if ("LOST".equals(outcome)) {
             return false;
         }
@@ -155,66 +155,33 @@ public final class BlobPlacementStore {
         return true;
     }
 
-    /**
-     * Replaces the shard in a slot, if the blob is live and its placement has not changed. If this returns false, the
-     * new shard is garbage. Concurrent calls share a transaction.
-     */
-    public boolean swapShard(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {
-        return isReplaced(swaps.execute(new Swap(blob, slot, placementVersion, replacement)));
-    }
-
-    /** Returns the outcomes in the order of the swaps. They are executed in the order in which blobs must be locked. */
-    List<String> swapAll(List<Swap> batch) {
+    /** Returns the outcomes in the order of the batch. It is executed in the order in which blobs must be locked. */
+    List<String> replaceAll(List<ShardReplacement> batch) {
         return database.list(
                 (row, _) -> row.getString("outcome"),
                 """
-                with swapped as materialized (
-                    select place, swap_shard(id, slot, version, shard, stray, birth, ?::interval) as outcome
+                with replaced as materialized (
+                    select place, replace_shards(
+                        shards::new_blob, version, lost::integer[], retired, space, ?::interval, ?::interval) as outcome
                     from (
-                        select * from unnest(?::uuid[], ?::integer[], ?::integer[], ?::bytea[], ?::boolean[],
-                            ?::timestamptz[]) with ordinality as swap (id, slot, version, shard, stray, birth, place)
-                        order by id, place) as sorted)
-                select outcome from swapped order by place""",
+                        select * from unnest(?::text[], ?::integer[], ?::text[], ?::uuid[], ?::boolean[])
+                            with ordinality as given (shards, version, lost, retired, space, place)
+                        order by (shards::new_blob).blob_id, place) as sorted)
+                select outcome from replaced order by place""",
                 SqlValues.interval(settings.commitAge()),
-                batch.stream().map(swap -> swap.blob().value()).toArray(UUID[]::new),
-                batch.stream().map(Swap::slot).toArray(Integer[]::new),
-                batch.stream().map(Swap::placementVersion).toArray(Integer[]::new),
+                SqlValues.interval(settings.reclaimDelay()),
                 batch.stream()
-                        .map(swap -> ShardPlacementCodec.encode(Map.of(0, swap.replacement()), 1))
-                        .toArray(byte[][]::new),
+                        .map(one -> BlobSqlParameters.newBlob(one.shards()).literal())
+                        .toArray(String[]::new),
+                batch.stream().map(ShardReplacement::placementVersion).toArray(Integer[]::new),
                 batch.stream()
-                        .map(swap -> !swap.replacement().shard().isOf(swap.blob()))
-                        .toArray(Boolean[]::new),
+                        .map(one -> one.lostSlots().toString().replace('[', '{').replace(']', '}'))
+                        .toArray(String[]::new),
                 batch.stream()
-                        .map(swap -> swap.replacement().shard().createdAt())
-                        .map(birth -> BlobSqlParameters.timestamp(birth).toString())
-                        .toArray(String[]::new));
-    }
-
-    /**
-     * Replaces shards, if the blob is live and its placement has not changed. The replaced shards become a dead blob
-     * with a new id, so they are reclaimed and not swept. If this returns false, the new shards are garbage.
-     *
-     * @param replacements the new shards: some of them with the scheme of the blob, or all with another one
-     * @param needsSpace whether the replaced shards are deleted even if a backup refers to them
-     */
-    public boolean replaceShards(BlobLayout replacements, int placementVersion, boolean needsSpace) {
-        Instant created = replacements.shards().values().stream()
-                .map(shard -> shard.shard().createdAt())
-                .findAny()
-                .orElseThrow(() -> ServiceFailure.invalid("no new shards are given for blob " + replacements.blob()));
-        String outcome = database.statement(jdbc -> jdbc.sql("""
-                        select replace_shards(
-                            :blob::new_blob, :version, :retired, :needsSpace,
-                            :commitAge::interval, :reclaimDelay::interval)""")
-                .param("blob", BlobSqlParameters.newBlob(replacements).literal())
-                .param("version", placementVersion)
-                .param("retired", BlobId.create(created).value())
-                .param("needsSpace", needsSpace)
-                .params(new BlobSqlParameters(settings).ageLimits())
-                .query(String.class)
-                .single());
-        return isReplaced(outcome);
+                        .map(one -> one.shards().shards().values().iterator().next())
+                        .map(any -> BlobId.create(any.shard().createdAt()).value())
+                        .toArray(UUID[]::new),
+                batch.stream().map(ShardReplacement::needsSpace).toArray(Boolean[]::new));
     }
 
     /** The live blobs after {@code after} and up to {@code last}, ordered by id. */

@@ -1,5 +1,8 @@
 package dev.anvil.metadata.blob;
 
+import static dev.anvil.runtime.failure.RequestArguments.read;
+
+import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.metadata.database.MessageColumns;
@@ -10,6 +13,7 @@ import dev.anvil.metadata.v1.ReportRangeRequest;
 import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.UuidBytes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -41,12 +45,9 @@ public final class RebalancingPassStore {
                 rangeBlobs);
     }
 
-    /** Makes way for a new pass. The running tasks end with their next report. */
-    public void abandonIfOlderThan(Duration age) {
-        database.update("""
-                update rebalance_range set finished = true from rebalancing
-                where not finished and not paused
-                    and started < clock_timestamp() - ?::interval""", SqlValues.interval(age));
+    /** Scans all ranges again for drains and exposed blobs, unless such a scan is running or ended within the pause. */
+    public void repeatUrgentScan(Duration pause) {
+        database.call("select repeat_urgent_scan(?::interval)", SqlValues.interval(pause));
     }
 
     /** Records the progress. The response is not open if the range is finished or belongs to an earlier pass. */
@@ -61,35 +62,56 @@ public final class RebalancingPassStore {
                 .anyMatch(number -> number < 0)) {
             throw ServiceFailure.invalid("the progress of a range cannot have negative numbers");
         }
+        if (progress.hasScan()) {
+            recordScan(progress, progress.getScan());
+        }
         long remaining = progress.getFinished() ? 0 : progress.getRemainingBytes();
         return database.statement(jdbc -> jdbc.sql("""
-                        with reported as (
-                            update rebalance_range set
-                                moved_bytes = moved_bytes + :moved,
-                                remaining_bytes = coalesce(:remaining::bigint, remaining_bytes),
-                                bytes_per_second = :speed, failed_blobs = :failed, waiting = :waiting,
-                                finished = :finished, reported = clock_timestamp()
-                            from rebalancing
-                            where pass = :pass and number = :number and not finished
-                            returning after_id, last_id, finished, paused)
-                        select *, (select count(*) from rebalance_range) as ranges from reported where not finished""")
+                        with old as (
+                            select * from rebalance_range, rebalancing where pass = :pass and number = :number
+                        ), reported as (
+                            update rebalance_range r set
+                                moved_bytes = r.moved_bytes + :moved, remaining_bytes = :remaining::bigint,
+                                bytes_per_second = :speed, failed_blobs = :failed, finished = r.finished or :finished,
+                                reported = clock_timestamp()
+                            from old where r.number = old.number and :remaining::bigint is not null)
+                        select *, has_urgent_moves() as waiting, (select count(*) from rebalance_range) as ranges
+                        from old where scan_after is not null or not (finished or :finished)""")
                 .param("pass", progress.getPass())
                 .param("number", progress.getRange())
                 .param("moved", progress.getMovedBytes())
                 .param("remaining", progress.getFinished() || progress.hasRemainingBytes() ? remaining : null)
                 .param("speed", progress.getBytesPerSecond())
                 .param("failed", progress.getFailedBlobs())
-                .param("waiting", progress.getWaiting())
                 .param("finished", progress.getFinished())
                 .query((row, _) -> ReportRangeResponse.newBuilder()
                         .setOpen(true)
                         .setAfter(MessageColumns.id(row, "after_id"))
                         .setLast(MessageColumns.id(row, "last_id"))
+                        .setScanAfter(
+                                row.getObject("scan_after") == null
+                                        ? ByteString.EMPTY
+                                        : MessageColumns.id(row, "scan_after"))
+                        .setWaiting(row.getBoolean("waiting"))
                         .setRanges(row.getInt("ranges"))
                         .setPaused(row.getBoolean("paused"))
                         .build())
                 .optional()
                 .orElseGet(ReportRangeResponse::getDefaultInstance));
+    }
+
+    private void recordScan(ReportRangeRequest range, ReportRangeRequest.UrgentScan scan) {
+        database.statement(jdbc -> jdbc.sql("""
+                        update rebalance_range set
+                            scan_after = :after::uuid, scan_ended = clock_timestamp(),
+                            delayed_drives = :drives, drain_obstacle = :obstacle
+                        from rebalancing where pass = :pass and number = :number and scan_after is not null""")
+                .param("pass", range.getPass())
+                .param("number", range.getRange())
+                .param("after", scan.getAfter().isEmpty() ? null : read(scan.getAfter(), UuidBytes::toUuid))
+                .param("drives", scan.getDelayedDrivesList().toArray(String[]::new))
+                .param("obstacle", scan.getObstacle())
+                .update());
     }
 
     public void setPaused(boolean paused) {
@@ -99,19 +121,21 @@ public final class RebalancingPassStore {
     /** Returns the running pass, or else the last one. Unexamined ranges are assumed to be like the others. */
     public StartRebalancingResponse current() {
         return database.statement(jdbc -> jdbc.sql("""
-                        select pass, paused, started, sums.*,
+                        select pass, paused, started, sums.*, has_urgent_moves() and not is_scanning as waiting,
+                            array(select distinct unnest(delayed_drives) from rebalance_range) as delayed_drives,
                             (select min(backup) from kept_blob) is not null as keeps_old_shards
                         from rebalancing, (
-                            select coalesce(array_agg(number order by number) filter (where not finished), '{}')
-                                    as open,
+                            select coalesce(array_agg(number order by number) filter (where is_open), '{}') as open,
                                 sum(moved_bytes)::bigint as moved,
                                 sum(failed_blobs)::bigint as failed,
                                 (sum(remaining_bytes) + count(*) filter (where remaining_bytes is null)
                                     * avg(remaining_bytes + moved_bytes))::bigint as remaining,
                                 (sum(bytes_per_second) filter (where running))::bigint as speed,
-                                bool_and(waiting) filter (where running) as waiting
+                                count(scan_after) > 0 as is_scanning,
+                                coalesce(max(drain_obstacle), '') as drain_obstacle
                             from rebalance_range,
-                                lateral (select not finished and reported > now() - ?::interval as running) as r
+                                lateral (select not finished or scan_after is not null as is_open) as o,
+                                lateral (select is_open and reported > now() - ?::interval as running) as r
                         ) as sums""")
                 .param(SqlValues.interval(MAX_REPORT_AGE))
                 .query((row, _) -> pass(row))
@@ -139,6 +163,9 @@ public final class RebalancingPassStore {
                 .setRemainingBytes(remaining)
                 .setFailedBlobs(row.getLong("failed"))
                 .setStartedMillis(MessageColumns.millis(row, "started"))
+                .addAllDelayedDrives(
+                        List.of((String[]) row.getArray("delayed_drives").getArray()))
+                .setDrainObstacle(row.getString("drain_obstacle"))
                 .setKeepsOldShards(row.getBoolean("keeps_old_shards"));
         long speed = row.getLong("speed");
         if (state == RebalancingState.REBALANCING_STATE_MOVING && speed > 0) {

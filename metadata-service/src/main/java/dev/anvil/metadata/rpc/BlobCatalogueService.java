@@ -10,6 +10,7 @@ import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.SweepState;
 import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.audit.AuditLog;
@@ -48,8 +49,6 @@ import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.ReplaceShardsResponse;
 import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
 import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
-import dev.anvil.metadata.v1.SwapShardRequest;
-import dev.anvil.metadata.v1.SwapShardResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
@@ -61,6 +60,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.grpc.server.service.GrpcService;
@@ -120,24 +120,16 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     }
 
     @Override
-    public void swapShard(SwapShardRequest request, StreamObserver<SwapShardResponse> observer) {
-        respond(observer, () -> {
-            boolean swapped = blobs.swapShard(
-                    read(request.getBlobId(), IdBytesConverter::blob),
-                    request.getSlot(),
-                    Math.toIntExact(request.getPlacementVersion()),
-                    read(request.getReplacement(), BlobProtoConverter::shard));
-            return SwapShardResponse.newBuilder().setSwapped(swapped).build();
-        });
-    }
-
-    @Override
     public void replaceShards(ReplaceShardsRequest request, StreamObserver<ReplaceShardsResponse> observer) {
         respond(observer, () -> {
-            boolean replaced = blobs.replaceShards(
-                    read(request.getReplacements(), BlobProtoConverter::layout),
-                    request.getPlacementVersion(),
-                    request.getNeedsSpace());
+            ShardReplacement replacement = read(
+                    request.getReplacements(),
+                    shards -> new ShardReplacement(
+                            BlobProtoConverter.layout(shards),
+                            request.getPlacementVersion(),
+                            Set.copyOf(request.getLostSlotsList()),
+                            request.getNeedsSpace()));
+            boolean replaced = blobs.replaceShards(replacement);
             return ReplaceShardsResponse.newBuilder().setReplaced(replaced).build();
         });
     }

@@ -38,11 +38,13 @@ final class RebalancingCatalogueService extends RebalancingCatalogueImplBase {
     @Override
     public void startRebalancing(StartRebalancingRequest request, StreamObserver<StartRebalancingResponse> observer) {
         respond(observer, () -> {
-            Duration repeat = Duration.ofMillis(request.getRepeatMillis());
-            if (request.getUrgent()) {
-                passes.abandonIfOlderThan(repeat);
+            if (request.hasRepeatMillis()) {
+                passes.startIfDue(
+                        request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
             }
-            passes.startIfDue(request.getDrivesHash(), repeat, request.getRangeBlobs());
+            if (request.hasRescanMillis()) {
+                passes.repeatUrgentScan(Duration.ofMillis(request.getRescanMillis()));
+            }
             return passes.current();
         });
     }

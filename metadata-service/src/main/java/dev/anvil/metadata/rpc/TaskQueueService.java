@@ -150,8 +150,7 @@ final class TaskQueueService extends TaskQueueImplBase {
         respond(observer, () -> {
             TaskType type = TaskType.ofNumber(request.getTypeValue());
             String subject = switch (type) {
-                case DRAIN, SWEEP_DRIVE ->
-                    read(request.getSubject(), DriveId::parse).toString();
+                case SWEEP_DRIVE -> read(request.getSubject(), DriveId::parse).toString();
                 case REBALANCE ->
                     read(request.getSubject(), RebalanceRangeId::parse).toString();
                 case RECLAIM_BLOB, REPAIR_BLOB, EXPIRE, UNKNOWN ->

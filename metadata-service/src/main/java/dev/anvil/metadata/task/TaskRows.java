@@ -92,7 +92,7 @@ final class TaskRows {
                                 select task_id from task
                                 where region = :region and task.priority = level.priority and state <> 'DEAD_LETTER'
                                     and coalesce(lease_until, due) <= now()%s
-                                order by coalesce(lease_until, due)
+                                order by coalesce(lease_until, due), task_id
                                 limit :limit
                                 for update skip locked) one
                             limit :limit)
@@ -264,9 +264,8 @@ final class TaskRows {
         return jdbc.sql("""
                         insert into task (type, priority, region, subject, due, created)
                         values (?, ?, ?, ?, now(), now())
-                        on conflict (region, type, subject) where type in (%s, %s, %s) and outbox_id is null
-                        do update set state = 'PENDING', attempts = 0, due = now() where task.state = 'DEAD_LETTER'""".formatted(
-                                TaskType.DRAIN.number(), TaskType.SWEEP_DRIVE.number(), TaskType.REBALANCE.number()))
+                        on conflict (region, type, subject) where type in (%s, %s) and outbox_id is null
+                        do update set state = 'PENDING', attempts = 0, due = now() where task.state = 'DEAD_LETTER'""".formatted(TaskType.SWEEP_DRIVE.number(), TaskType.REBALANCE.number()))
                         .params(type.number(), type.priority().number(), region.value(), subject)
                         .update()
                 == 1;

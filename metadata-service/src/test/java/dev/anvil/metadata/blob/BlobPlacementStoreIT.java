@@ -121,18 +121,18 @@ class BlobPlacementStoreIT {
     }
 
     @Test
-    void swapsOfOneTransactionHaveTheirOwnOutcomes() {
+    void replacementsOfOneTransactionHaveTheirOwnOutcomes() {
         BlobId first = put("first").blob();
         BlobId second = put("second").blob();
         ShardPlacement old = new ShardPlacement(DriveId.create(), ShardId.create(AN_HOUR_AGO.minus(DAY)));
         ShardPlacement winner = fresh();
 
-        List<String> outcomes = CATALOGUE.blobs.swapAll(List.of(
-                new BlobPlacementStore.Swap(second, 1, 0, winner),
-                new BlobPlacementStore.Swap(first, 1, 0, old),
-                new BlobPlacementStore.Swap(second, 1, 0, fresh()),
-                new BlobPlacementStore.Swap(BlobId.create(AN_HOUR_AGO), 1, 0, fresh()),
-                new BlobPlacementStore.Swap(first, 2, 0, fresh())));
+        List<String> outcomes = CATALOGUE.blobs.replaceAll(List.of(
+                RegionalCatalogue.repair(second, 1, 0, winner),
+                RegionalCatalogue.repair(first, 1, 0, old),
+                RegionalCatalogue.repair(second, 1, 0, fresh()),
+                RegionalCatalogue.repair(BlobId.create(AN_HOUR_AGO), 1, 0, fresh()),
+                RegionalCatalogue.repair(first, 2, 0, fresh())));
 
         assertThat(outcomes).containsExactly("OK", "SHARD_TOO_OLD", "LOST", "LOST", "OK");
         assertThat(CATALOGUE.get(bucket, "second").parts().getFirst().blob().shard(1))
@@ -143,11 +143,12 @@ class BlobPlacementStoreIT {
     void shardIsReplacedOnlyIfThePlacementIsUnchanged() {
         BlobLayout layout = put("k");
         ShardPlacement fresh = fresh();
-        assertThat(CATALOGUE.blobs.swapShard(layout.blob(), 2, 0, fresh)).isTrue();
-        assertThat(CATALOGUE.blobs.swapShard(layout.blob(), 2, 0, fresh))
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(layout.blob(), 2, 0, fresh)))
+                .isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(layout.blob(), 2, 0, fresh)))
                 .as("the same replacement repeated")
                 .isTrue();
-        assertThat(CATALOGUE.blobs.swapShard(layout.blob(), 3, 0, fresh()))
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(layout.blob(), 3, 0, fresh())))
                 .as("a placement that was read before the last replacement")
                 .isFalse();
         BlobStatus.Live status = (BlobStatus.Live) status(CATALOGUE.blobs, layout);
@@ -155,17 +156,17 @@ class BlobPlacementStoreIT {
         assertThat(status.layout().shards().get(2)).isEqualTo(fresh);
         assertThat(CATALOGUE.get(bucket, "k").parts().getFirst().blob()).isEqualTo(status.layout());
 
-        assertThatThrownBy(() -> CATALOGUE.blobs.swapShard(
+        assertThatThrownBy(() -> CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(
                         layout.blob(),
                         2,
                         1,
                         new ShardPlacement(
-                                DRIVES.get(0), ShardId.create(Instant.now().minus(DAY.multipliedBy(2))))))
+                                DriveId.create(), ShardId.create(Instant.now().minus(DAY.multipliedBy(2)))))))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
                         failure -> assertThat(failure.reason()).isEqualTo("SHARD_TOO_OLD"));
         CATALOGUE.deleteForGood(bucket, "k");
-        assertThat(CATALOGUE.blobs.swapShard(layout.blob(), 2, 1, fresh()))
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(layout.blob(), 2, 1, fresh())))
                 .as("replacement of a shard of a dead blob")
                 .isFalse();
     }
@@ -179,7 +180,7 @@ class BlobPlacementStoreIT {
         }
         assertThat(CATALOGUE.repairs()).containsOnlyOnce(blob);
         ShardPlacement repaired = fresh();
-        CATALOGUE.blobs.swapShard(blob, 0, 0, repaired);
+        CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(blob, 0, 0, repaired));
         reportDamage(repaired);
         assertThat(CATALOGUE.repairs()).filteredOn(blob::equals).hasSize(2);
         reportDamage(fresh());
@@ -198,7 +199,8 @@ class BlobPlacementStoreIT {
         assertThat(before.getFirst()).isZero();
 
         ShardPlacement moved = new ShardPlacement(DriveId.create(), ShardId.create(AN_HOUR_AGO));
-        assertThat(CATALOGUE.blobs.swapShard(one.blob(), 0, 0, moved)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(one.blob(), 0, 0, moved)))
+                .isTrue();
         assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive(), shared)))
                 .containsExactly(1L, before.getLast() - 1);
         put("two");
@@ -225,7 +227,7 @@ class BlobPlacementStoreIT {
         ShardPlacement own = slot(layout, 0);
         ShardPlacement replaced = slot(layout, 1);
         ShardPlacement stray = fresh();
-        CATALOGUE.blobs.swapShard(layout.blob(), 1, 0, stray);
+        CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(layout.blob(), 1, 0, stray));
         ShardId neighbour = ShardId.of(layout.blob(), 77);
         ShardId unknown = ShardId.create(AN_HOUR_AGO);
 
@@ -362,7 +364,7 @@ class BlobPlacementStoreIT {
     }
 
     private static ShardPlacement fresh() {
-        return new ShardPlacement(DRIVES.get(3), ShardId.create(AN_HOUR_AGO));
+        return new ShardPlacement(DriveId.create(), ShardId.create(AN_HOUR_AGO));
     }
 
     private static ShardPlacement slot(BlobLayout layout, int slot) {

@@ -3,8 +3,10 @@ package dev.anvil.metadata.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -27,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RebalancingIT {
+    private static final ReportRangeRequest.UrgentScan ENDED = ReportRangeRequest.UrgentScan.getDefaultInstance();
     private static final Duration DAY = Duration.ofDays(1);
     private static final RedundancyScheme EIGHT_FOUR = new RedundancyScheme(8, 4);
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
@@ -55,7 +59,9 @@ class RebalancingIT {
         passes.setPaused(false);
         StartRebalancingResponse pass = passes.current();
         pass.getOpenRangesList()
-                .forEach(range -> assertThat(report(range(pass.getPass(), range).setFinished(true))
+                .forEach(range -> assertThat(report(range(pass.getPass(), range)
+                                        .setScan(ENDED)
+                                        .setFinished(true))
                                 .getOpen())
                         .isFalse());
     }
@@ -65,9 +71,10 @@ class RebalancingIT {
         BlobLayout blob = put("k");
         BlobLayout replacements = replacements(blob, blob.scheme(), 1, 4);
 
-        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, false)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(new ShardReplacement(replacements, 0, Set.of(), false)))
+                .isTrue();
         BlobStatus.Dead retired = lastRetired();
-        assertThat(CATALOGUE.blobs.replaceShards(replacements, 0, false))
+        assertThat(CATALOGUE.blobs.replaceShards(new ShardReplacement(replacements, 0, Set.of(), false)))
                 .as("repeated")
                 .isTrue();
 
@@ -91,11 +98,13 @@ class RebalancingIT {
     void schemeChangesWithAllShardsAndTheBlobIsDeletedAsUsual() {
         BlobLayout blob = put("k");
         BlobLayout moved = replacements(blob, blob.scheme(), 0);
-        assertThat(CATALOGUE.blobs.replaceShards(moved, 0, false)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(new ShardReplacement(moved, 0, Set.of(), false)))
+                .isTrue();
         BlobLayout before = layoutOf("k");
         BlobLayout wider = replacements(blob, EIGHT_FOUR, IntStream.range(0, 12).toArray());
 
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, true)).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(new ShardReplacement(wider, 1, Set.of(), true)))
+                .isTrue();
 
         assertThat(layoutOf("k")).isEqualTo(wider);
         BlobStatus.Dead retired = lastRetired();
@@ -114,23 +123,26 @@ class RebalancingIT {
     void onlyTheFirstOfConcurrentChangesIsRecorded() {
         BlobLayout blob = put("k");
         BlobLayout wider = replacements(blob, EIGHT_FOUR, IntStream.range(0, 12).toArray());
-        assertThat(CATALOGUE.blobs.swapShard(blob.blob(), 0, 0, shard(Instant.now())))
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(blob.blob(), 0, 0, shard(Instant.now()))))
                 .isTrue();
 
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 0, false))
+        assertThat(CATALOGUE.blobs.replaceShards(new ShardReplacement(wider, 0, Set.of(), false)))
                 .as("after a repair")
                 .isFalse();
-        assertThat(CATALOGUE.blobs.replaceShards(wider, 1, false)).isTrue();
-        assertThat(CATALOGUE.blobs.swapShard(blob.blob(), 0, 1, shard(Instant.now())))
+        assertThat(CATALOGUE.blobs.replaceShards(new ShardReplacement(wider, 1, Set.of(), false)))
+                .isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(blob.blob(), 0, 1, shard(Instant.now()))))
                 .as("a repair with the old scheme")
                 .isFalse();
-        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, blob.scheme(), 0), 1, false))
+        assertThat(CATALOGUE.blobs.replaceShards(
+                        new ShardReplacement(replacements(blob, blob.scheme(), 0), 1, Set.of(), false)))
                 .as("a move with the old scheme")
                 .isFalse();
         assertThat(layoutOf("k")).isEqualTo(wider);
 
         CATALOGUE.deleteForGood(bucket, "k");
-        assertThat(CATALOGUE.blobs.replaceShards(replacements(blob, EIGHT_FOUR, 0), 2, false))
+        assertThat(CATALOGUE.blobs.replaceShards(
+                        new ShardReplacement(replacements(blob, EIGHT_FOUR, 0), 2, Set.of(), false)))
                 .as("after a deletion")
                 .isFalse();
     }
@@ -150,16 +162,56 @@ class RebalancingIT {
     }
 
     @Test
-    void abandonedPassMakesWayForTheNext() {
-        put("k");
+    void urgentScanKeepsItsPositionAndIsRepeatedUpToTheNewestBlob() {
+        ByteString position = IdBytesConverter.of(put("k").blob());
         long first = start(5, DAY);
+        report(range(first, 0).setScan(ENDED.toBuilder().setAfter(position)));
+        passes.repeatUrgentScan(Duration.ZERO);
+        assertThat(report(range(first, 0)).getScanAfter()).isEqualTo(position);
+        assertThat(report(range(first, 0)).getWaiting()).isTrue();
 
-        passes.abandonIfOlderThan(DAY);
-        assertThat(start(5, Duration.ZERO)).isEqualTo(first);
+        report(range(first, 0).setScan(ENDED.toBuilder().addDelayedDrives("a").setObstacle("full")));
+        passes.repeatUrgentScan(DAY);
+        assertThat(passes.current().getPass()).isEqualTo(first);
+        assertThat(passes.current().getStatus().getDelayedDrivesList()).containsExactly("a");
+        assertThat(passes.current().getStatus().getDrainObstacle()).isEqualTo("full");
 
-        passes.abandonIfOlderThan(Duration.ZERO);
-        assertThat(start(5, Duration.ZERO)).isEqualTo(first + 1);
-        assertThat(report(range(first, 0)).getOpen()).isFalse();
+        BlobId newer = put("newer").blob();
+        passes.repeatUrgentScan(Duration.ZERO);
+        assertThat(report(range(first, 0).setScan(ENDED)).getOpen()).isFalse();
+        ReportRangeResponse again = report(range(first + 1, 0));
+        assertThat(again.getScanAfter()).isEqualTo(again.getAfter());
+        assertThat(IdBytesConverter.blob(again.getLast())).isGreaterThanOrEqualTo(newer);
+        assertThat(report(range(first + 1, 0).setScan(ENDED)).getOpen())
+                .as("until it is rebalanced")
+                .isTrue();
+        assertThat(passes.current().getStatus().getDelayedDrivesList()).isEmpty();
+    }
+
+    @Test
+    void drainNeedsNoPassAndStartsNoRebalancing() {
+        put("k");
+        CATALOGUE.database.update("delete from rebalance_range");
+        passes.setPaused(true);
+
+        passes.repeatUrgentScan(DAY);
+
+        assertThat(passes.current().getOpenRangesList()).containsExactly(0);
+        assertThat(report(range(passes.current().getPass(), 0).setScan(ENDED)).getOpen())
+                .isFalse();
+    }
+
+    @Test
+    void lostShardsAreLeftToTheSweepAndOnlyMovedOnesAreReclaimed() {
+        BlobLayout blob = put("k");
+
+        CATALOGUE.blobs.replaceShards(
+                new ShardReplacement(replacements(blob, blob.scheme(), 1, 4), 0, Set.of(1, 2), false));
+        assertThat(garbage(blob)).containsExactly(blob.shard(1).orElseThrow().shard());
+        CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(blob.blob(), 2, 1, shard(Instant.now())));
+
+        assertThat(lastRetired().layout().shards())
+                .isEqualTo(Map.of(4, blob.shard(4).orElseThrow()));
     }
 
     @Test
@@ -235,10 +287,17 @@ class RebalancingIT {
         assertThat(pass.getStatus().getRemainingSeconds()).isEqualTo(ranges * 50 - 20);
 
         passes.setPaused(true);
-        assertThat(report(range(number, 0).setWaiting(true)).getPaused()).isTrue();
+        assertThat(report(range(number, 0)).getPaused()).isTrue();
         assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_PAUSED);
         passes.setPaused(false);
+        pass.getOpenRangesList().forEach(range -> report(range(number, range).setScan(ENDED)));
+        assertThat(report(range(number, 0)).getWaiting()).isFalse();
+        CATALOGUE.database.update("update census_range set window_places = 1");
+        assertThat(report(range(number, 0)).getWaiting())
+                .as("while repairs are in the queue")
+                .isTrue();
         assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_WAITING);
+        CATALOGUE.database.update("update census_range set window_places = 0");
         finishThePass();
         assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_IDLE);
         assertThat(passes.current().getStatus().getRemainingBytes()).isZero();
@@ -258,7 +317,7 @@ class RebalancingIT {
     }
 
     private static void assertRefused(BlobLayout replacements, String reason) {
-        assertThatThrownBy(() -> CATALOGUE.blobs.replaceShards(replacements, 0, false))
+        assertThatThrownBy(() -> CATALOGUE.blobs.replaceShards(new ShardReplacement(replacements, 0, Set.of(), false)))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
                         failure -> assertThat(failure.reason()).isEqualTo(reason));

@@ -59,7 +59,9 @@ final class Workers {
                     new ShardPlacement(RegionalCatalogue.DRIVES.get(slot), ShardId.create(state.simulatedTime()));
             rest.add(_ -> state.store(List.of(fresh)));
             rest.add(_ -> SimulationState.allowRefusal(
-                    () -> state.blobs().swapShard(blob, slot, live.placementVersion(), fresh), "SHARD_TOO_OLD"));
+                    () -> state.blobs()
+                            .replaceShards(RegionalCatalogue.repair(blob, slot, live.placementVersion(), fresh)),
+                    "SHARD_TOO_OLD"));
         });
     }
 

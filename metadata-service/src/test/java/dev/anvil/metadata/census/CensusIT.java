@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.peer.BlobRedundancy;
 import dev.anvil.catalogue.peer.CensusProtoConverter;
@@ -114,8 +115,8 @@ class CensusIT {
         countAll();
         assertThat(read().survives()).isEqualTo(new Tolerance(2, 1, 0));
 
-        CATALOGUE.blobs.replaceShards(
-                new BlobLayout(blob.blob(), 100, SCHEME, blob.unitBytes(), Map.of(5, shardOn(2))), 0, false);
+        CATALOGUE.blobs.replaceShards(new ShardReplacement(
+                new BlobLayout(blob.blob(), 100, SCHEME, blob.unitBytes(), Map.of(5, shardOn(2))), 0, Set.of(), false));
 
         assertThat(read().survives()).isEqualTo(new Tolerance(2, 0, 0));
     }
@@ -510,7 +511,7 @@ class CensusIT {
     private static void swap(BlobId blob, int slot, int drive) {
         int version = CATALOGUE.database.value(
                 Integer.class, "select placement_version from blob where blob_id = ?", blob.value());
-        assertThat(CATALOGUE.blobs.swapShard(blob, slot, version, shardOn(drive)))
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(blob, slot, version, shardOn(drive))))
                 .isTrue();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.RebalancingPassStore;
@@ -212,8 +213,10 @@ class KeptBlobsIT {
         long backup = backUp();
         BlobId later = put(bucket, "later");
 
-        assertThat(CATALOGUE.blobs.swapShard(earlier, 0, 0, newShard())).isTrue();
-        assertThat(CATALOGUE.blobs.swapShard(later, 1, 0, newShard())).isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(earlier, 0, 0, newShard())))
+                .isTrue();
+        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(later, 1, 0, newShard())))
+                .isTrue();
 
         assertThat(valueOf("repaired_drives", backup))
                 .isEqualTo("{" + RegionalCatalogue.DRIVES.getFirst().value() + "}");
@@ -251,7 +254,8 @@ class KeptBlobsIT {
         BlobStatus.Live live = (BlobStatus.Live) statusOf(blob);
         BlobLayout moved =
                 new BlobLayout(blob, 60, live.layout().scheme(), live.layout().unitBytes(), Map.of(slot, newShard()));
-        assertThat(CATALOGUE.blobs.replaceShards(moved, live.placementVersion(), needsSpace))
+        assertThat(CATALOGUE.blobs.replaceShards(
+                        new ShardReplacement(moved, live.placementVersion(), Set.of(), needsSpace)))
                 .isTrue();
     }
 

@@ -38,9 +38,9 @@ import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc.ObjectCatalogueBlockingStub;
 import dev.anvil.metadata.v1.ObjectVersion;
 import dev.anvil.metadata.v1.Preconditions;
+import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.Scheme;
 import dev.anvil.metadata.v1.ShardPlacement;
-import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.metadata.v1.Tag;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.Upload;
@@ -230,13 +230,12 @@ class RegionalCatalogueIT {
                 .setDriveId(DRIVE.toString())
                 .setShardId(UuidBytes.of(ShardId.create(Instant.now()).value()))
                 .build();
-        SwapShardRequest swap = SwapShardRequest.newBuilder()
-                .setBlobId(blob)
-                .setSlot(1)
+        ReplaceShardsRequest repair = ReplaceShardsRequest.newBuilder()
+                .setReplacements(status.getLayout().toBuilder().setShards(1, fresh))
+                .addLostSlots(1)
                 .setPlacementVersion(status.getPlacementVersion())
-                .setReplacement(fresh)
                 .build();
-        assertThat(blobs.swapShard(swap).getSwapped()).isTrue();
+        assertThat(blobs.replaceShards(repair).getReplaced()).isTrue();
         assertThat(lookUp("k").getParts(0).getBlob().getShards(1)).isEqualTo(fresh);
         assertThat(blobs.classifyShards(ClassifyShardsRequest.newBuilder()
                                 .setDriveId(fresh.getDriveId())
@@ -302,7 +301,7 @@ class RegionalCatalogueIT {
                 .setUnitBytes(1024);
         for (int slot = 0; slot < 3; slot++) {
             layout.addShards(ShardPlacement.newBuilder()
-                    .setDriveId(DRIVE.toString())
+                    .setDriveId(DriveId.create().toString())
                     .setShardId(UuidBytes.of(ShardId.of(id, slot).value())));
         }
         return layout.build();

@@ -256,38 +256,38 @@ class TaskQueueIT {
 
     @Test
     void requestedTaskExistsOnce() {
-        RequestTaskRequest drain = RequestTaskRequest.newBuilder()
-                .setType(TaskType.TASK_TYPE_DRAIN)
+        RequestTaskRequest sweep = RequestTaskRequest.newBuilder()
+                .setType(TaskType.TASK_TYPE_SWEEP_DRIVE)
                 .setRegion(region)
                 .setSubject(DriveId.create().toString())
                 .build();
-        assertThat(queue.requestTask(drain).getAdded()).isTrue();
-        assertThat(queue.requestTask(drain).getAdded()).isFalse();
+        assertThat(queue.requestTask(sweep).getAdded()).isTrue();
+        assertThat(queue.requestTask(sweep).getAdded()).isFalse();
         Task task = awaitLease();
-        assertThat(task.getType()).isEqualTo(TaskType.TASK_TYPE_DRAIN);
-        assertThat(task.getSubject()).isEqualTo(drain.getSubject());
-        assertThat(queue.requestTask(drain).getAdded())
+        assertThat(task.getType()).isEqualTo(TaskType.TASK_TYPE_SWEEP_DRIVE);
+        assertThat(task.getSubject()).isEqualTo(sweep.getSubject());
+        assertThat(queue.requestTask(sweep).getAdded())
                 .as("while the task is running")
                 .isFalse();
         assertThat(complete(task)).isTrue();
-        assertThat(queue.requestTask(drain).getAdded()).isTrue();
+        assertThat(queue.requestTask(sweep).getAdded()).isTrue();
         assertThat(lease(1, LONG_LEASE_SECONDS)).hasSize(1);
     }
 
     @Test
     void requestRestartsADeadLetter() {
-        RequestTaskRequest drain = RequestTaskRequest.newBuilder()
-                .setType(TaskType.TASK_TYPE_DRAIN)
+        RequestTaskRequest sweep = RequestTaskRequest.newBuilder()
+                .setType(TaskType.TASK_TYPE_SWEEP_DRIVE)
                 .setRegion(region)
                 .setSubject(DriveId.create().toString())
                 .build();
-        assertThat(queue.requestTask(drain).getAdded()).isTrue();
+        assertThat(queue.requestTask(sweep).getAdded()).isTrue();
         for (int attempt = 1; attempt <= 3; attempt++) {
             assertThat(fail(awaitLease(), "failure " + attempt)).isTrue();
         }
         Task dead = only(TaskState.TASK_STATE_DEAD_LETTER);
 
-        assertThat(queue.requestTask(drain).getAdded()).isTrue();
+        assertThat(queue.requestTask(sweep).getAdded()).isTrue();
         Task again = awaitLease();
         assertThat(again.getTaskId()).isEqualTo(dead.getTaskId());
         assertThat(again.getAttempts()).isOne();
@@ -363,7 +363,7 @@ class TaskQueueIT {
                 .setTogetherMost(64)
                 .build();
         assertThat(queue.leaseTasks(together.toBuilder()
-                                .setTogether(0, TaskType.TASK_TYPE_DRAIN)
+                                .setTogether(0, TaskType.TASK_TYPE_SWEEP_DRIVE)
                                 .build())
                         .getTasksList())
                 .as("a task of another type")

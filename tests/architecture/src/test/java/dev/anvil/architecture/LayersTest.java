@@ -34,7 +34,6 @@ class LayersTest {
         "dev.anvil.gateway.security.auth..",
         "dev.anvil.metadata.object..",
         "dev.anvil.metadata.multipart..",
-        "dev.anvil.gc.move..",
         "dev.anvil.storage..",
         "dev.anvil.membership.."
     };

@@ -61,9 +61,7 @@ class DiskCampaignIT {
             "ANVIL_RECLAIM_DELAY", "1s",
             "ANVIL_STORAGE_SEGMENT_SIZE", "4MB",
             "ANVIL_DRIVE_ABSENCE", "5s",
-            "ANVIL_DRAIN_CONCURRENCY", "1",
             "ANVIL_REBALANCE_CONCURRENCY", "1",
-            "ANVIL_REBALANCE_SHARE", "1",
             "ANVIL_REBALANCE_SETTLE", "1s",
             "ANVIL_REBALANCE_DIFFERENCE", "0.001");
 
@@ -211,7 +209,8 @@ class DiskCampaignIT {
                                 .setNodeId(second)
                                 .setState(NodeState.NODE_STATE_DRAINING)
                                 .build());
-                Waiting.until("the drain has begun", LIMIT, () -> isRunning("drain") || node().shardsOn(second) == 0);
+                Waiting.until(
+                        "the drain has begun", LIMIT, () -> isRunning("rebalance") || node().shardsOn(second) == 0);
             }
         }
     }

@@ -57,9 +57,7 @@ class NearlyFullStoreIT {
             "ANVIL_STORAGE_SEGMENT_SIZE", "1MB",
             "ANVIL_STORAGE_RESERVE", "8MB",
             "ANVIL_RECLAIM_DELAY", "1s",
-            "ANVIL_REBALANCE_SETTLE", "1s",
-            "ANVIL_REBALANCE_SHARE", "1",
-            "ANVIL_REPAIR_SHARE", "1");
+            "ANVIL_REBALANCE_SETTLE", "1s");
 
     @TempDir
     Path folder;

@@ -9,7 +9,6 @@ import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.TaskState;
-import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.model.Author;
@@ -229,7 +228,7 @@ public final class FindingCollector {
                     "See the errors and retry the tasks, in the console or with `anvil admin tasks`.",
                     "/admin/tasks?state=dead-letter"));
         }
-        if (TaskMessages.count(tasks, TaskType.TASK_TYPE_DRAIN, TaskState.TASK_STATE_PENDING) > 0) {
+        if (facts.cluster().getDrainingDrivesCount() > 0) {
             findings.addAll(NodeFindings.ofDrains(NodeInfo.active(facts.cluster()), facts.drainDelays()));
         }
     }

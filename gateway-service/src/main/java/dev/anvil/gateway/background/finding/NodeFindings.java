@@ -108,7 +108,7 @@ final class NodeFindings {
         List<Finding> findings = new ArrayList<>();
         for (NodeInfo node : nodes) {
             delays.ofAny(node.drives().stream()
-                            // The task of a cancelled drain remains until its next attempt.
+                            // The delay of a cancelled drain remains until the next scan.
                             .filter(drive -> drive.state() != NodeInfo.State.UP)
                             .map(NodeInfo.Drive::driveId)
                             .toList())

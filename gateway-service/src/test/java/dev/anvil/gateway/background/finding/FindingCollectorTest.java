@@ -196,11 +196,6 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
     @Test
     void aDelayedDrainIsAFindingUntilItIsCancelled() {
-        tasks.add(TaskCount.newBuilder()
-                .setType(TaskType.TASK_TYPE_DRAIN)
-                .setState(TaskState.TASK_STATE_PENDING)
-                .setCount(1)
-                .build());
         services = List.of(storage("up", "up", 50));
         draining.add(services.getFirst().getDrives(0).getDriveId());
         assertThat(collector.collect())

@@ -13,6 +13,7 @@ import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.SingleShard;
 import dev.anvil.blob.TooFewDrivesException;
 import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.erasure.CodingKernelType;
@@ -345,7 +346,7 @@ final class GrpcDrivesClientIT {
         DriveId target = DriveId.create();
         try (MemoryNode seventh = new MemoryNode()) {
             addresses.put(target, seventh.address());
-            ShardPlacement fresh = io.repairer().rebuild(blob, 5, target, damages::add);
+            ShardPlacement fresh = new SingleShard(io).rebuild(blob, 5, target, damages::add);
             assertThat(seventh.sealed).hasSize(1);
             drives.delete(target, List.of(fresh.shard()), ShardDeletionReason.ABANDONED_WRITE, Duration.ofSeconds(5));
             assertThat(seventh.sealed).isEmpty();

@@ -8,7 +8,6 @@ public enum TaskType {
     RECLAIM_BLOB(1, TaskPriority.ORDINARY, false),
     REPAIR_BLOB(2, TaskPriority.URGENT, false),
     EXPIRE(4, TaskPriority.BACKGROUND, true),
-    DRAIN(6, TaskPriority.ORDINARY, true),
     SWEEP_DRIVE(7, TaskPriority.BACKGROUND, true),
     REBALANCE(8, TaskPriority.BACKGROUND, true),
     /** A type of a later release. */

@@ -11,6 +11,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.stub.MetadataUtils;
+import java.util.stream.Stream;
 
 /** Carries the {@link Urgency} of a call to a storage node. A call without the header is made for a client. */
 public final class UrgencyHeader implements ServerInterceptor {
@@ -39,7 +40,10 @@ public final class UrgencyHeader implements ServerInterceptor {
         if (name == null) {
             return next.startCall(call, headers);
         }
-        Urgency urgency = name.equals(Urgency.REPAIR.name()) ? Urgency.REPAIR : Urgency.BACKGROUND;
+        Urgency urgency = Stream.of(Urgency.values())
+                .filter(known -> known.name().equals(name))
+                .findAny()
+                .orElse(Urgency.BACKGROUND);
         return Contexts.interceptCall(Context.current().withValue(CURRENT, urgency), call, headers, next);
     }
 }

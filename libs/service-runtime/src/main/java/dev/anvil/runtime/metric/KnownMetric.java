@@ -179,7 +179,7 @@ public enum KnownMetric {
     REPAIR_SHARDS_TOTAL(WORKER, COUNTER, "Repaired shards"),
     REBALANCE_WRITTEN_BYTES_TOTAL(WORKER, COUNTER, """
             Shards that [rebalancing](../operations/scaling.md#existing-objects) has written: `move` to
-            another drive, or `rewrite` with a wider scheme""", "kind"),
+            another drive, or `rewrite` with another scheme. Includes drains""", "kind"),
     REBALANCE_FAILURES_TOTAL(WORKER, COUNTER, "Attempts to move or rewrite a blob that have failed"),
     REBALANCE_REMAINING_BYTES(WORKER, GAUGE, """
             The estimated bytes that the current pass still has to write. All workers report the value of

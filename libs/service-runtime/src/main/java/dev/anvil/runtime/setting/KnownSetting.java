@@ -378,9 +378,6 @@ public enum KnownSetting {
     ANVIL_WORKER_CONCURRENCY(TASKS, "W U", LOCAL, "`16`", """
             Concurrent tasks. At most half of them are drains, expirations or sweeps, and one more rebalances.
             Up to 64 reclaims, or repairs of small blobs, that are executed together count as one"""),
-    ANVIL_REPAIR_SHARE(TASKS, "W U", SHARED, "`0.15`", """
-            The share of the time in which [repairs](scaling.md#the-speed-of-repairs) run while clients are
-            busy, if the blob has a spare shard left. `1`: no pauses"""),
     ANVIL_LIFECYCLE_EVERY(TASKS, "W U", SHARED, "`6h`", """
             The pause between two evaluations of the lifecycle rules of a bucket"""),
     ANVIL_LIFECYCLE_DAY(TASKS, "W U", SHARED, "`24h`", """
@@ -396,17 +393,13 @@ public enum KnownSetting {
             depend on it"""),
     ANVIL_AUDIT_ASK_EVERY(TASKS, "W U", SHARED, "`10s`", """
             The interval at which drives are asked for damaged shards. `0`: never"""),
-    ANVIL_DRAIN_CONCURRENCY(TASKS, "W U", LOCAL, "`4`", """
-            Shards of one drive that are moved at a time when its node is drained"""),
     ANVIL_REBALANCE_EVERY(TASKS, "W U", SHARED, "`24h`", """
             The interval at which [rebalancing](scaling.md#existing-objects) checks all objects if the drives
             have not changed. `0` starts no passes"""),
     ANVIL_REBALANCE_SETTLE(TASKS, "W U", SHARED, "`1m`", "How long the drives must be unchanged before a pass starts"),
-    ANVIL_REBALANCE_SHARE(TASKS, "W U", SHARED, "`0.05`", """
-            The share of its time that a worker spends on rebalancing while clients are active. `1`: no pauses"""),
     ANVIL_REBALANCE_DIFFERENCE(TASKS, "W U", SHARED, "`0.02`", """
             By how much of their capacity the contents of two disks may differ"""),
-    ANVIL_REBALANCE_CONCURRENCY(TASKS, "W U", LOCAL, "`4`", "Blobs that a worker moves at a time for rebalancing"),
+    ANVIL_REBALANCE_CONCURRENCY(TASKS, "W U", LOCAL, "`8`", "Large blobs that a worker drains or rebalances at a time"),
     ANVIL_DRIVE_ABSENCE(TASKS, "W U", SHARED, "`30m`", """
             How long a drive may be missing or failed before its shards are repaired on other drives. Those of a
             [replaced drive](scaling.md#replacing-a-drive) are repaired at once"""),

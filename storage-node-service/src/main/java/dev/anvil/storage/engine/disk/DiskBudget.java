@@ -106,10 +106,10 @@ public final class DiskBudget {
     public Use use(Urgency urgency) {
         Account account = switch (urgency) {
             case CLIENT -> clients;
-            case REPAIR -> repairs;
+            case RESCUE, REPAIR -> repairs;
             case BACKGROUND -> background;
         };
-        if (urgency != Urgency.CLIENT) {
+        if (urgency != Urgency.CLIENT && urgency != Urgency.RESCUE) {
             long turn = nextTurn(account);
             for (long wait = timeUntil(turn, account); wait > 0; wait = timeUntil(turn, account)) {
                 sleeper.accept(wait);

@@ -31,6 +31,7 @@ class DiskBudgetTest {
         "REPAIR, BACKGROUND, 8, 10",
         "CLIENT, REPAIR, 1, 50",
         "CLIENT, REPAIR, 60, 50",
+        "CLIENT, RESCUE, 8, 100",
         "BACKGROUND, REPAIR, 8, 100",
         "REPAIR, CLIENT, 8, 100"
     })

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gc.reconcile;
+
+import dev.anvil.blob.ShardDamage;
+import dev.anvil.blob.TooFewShardsException;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.LeaseLostException;
+import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.lease.Task;
+import dev.anvil.gc.lease.TaskBatchHandler;
+import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.WorkerSettings;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.model.task.TaskType;
+import dev.anvil.placement.Goal;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/**
+ * Repairs the blobs that the census or a report of damage has queued. For a small blob, the transactions and
+ * the sync of the drive cost more than its bytes, so the blobs of a batch share them.
+ */
+@Component
+final class RepairHandler implements TaskBatchHandler {
+    /** Larger blobs gain nothing from batches. */
+    private static final long MAX_BATCHED_BYTES = 4 << 20;
+
+    private final BlobCatalogue catalogue;
+    private final Reconciler reconciler;
+    private final ShardCheck check;
+    private final InstantSource clock;
+    private final BlobWindow window;
+    /** Batches enter the window one after the other, because each lies in another part of the disks. */
+    private final Semaphore turn = new Semaphore(1, true);
+    /** The moving average of the sizes of recent blobs. */
+    private final AtomicLong averageBytes = new AtomicLong(MAX_BATCHED_BYTES);
+
+    RepairHandler(
+            BlobCatalogue catalogue,
+            Reconciler reconciler,
+            ShardCheck check,
+            WorkerSettings settings,
+            InstantSource clock) {
+        this.catalogue = catalogue;
+        this.reconciler = reconciler;
+        this.check = check;
+        this.clock = clock;
+        this.window = new BlobWindow(settings.concurrency());
+    }
+
+    @Override
+    public TaskType type() {
+        return TaskType.REPAIR_BLOB;
+    }
+
+    @Override
+    public boolean wantsBatches() {
+        return averageBytes.get() < MAX_BATCHED_BYTES;
+    }
+
+    @Override
+    public Map<Task, TaskOutcome> handle(Map<Task, LeaseCheck> tasks) throws InterruptedException {
+        Map<Task, Future<TaskOutcome>> repairs = new HashMap<>();
+        // An interrupt of this thread while it waits for the others is passed on to them.
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            turn.acquire();
+            try {
+                Map<BlobId, BlobStatus> statuses = catalogue.lookUp(tasks.keySet().stream()
+                        .map(task -> BlobId.parse(task.subject()))
+                        .collect(Collectors.toSet()));
+                for (Map.Entry<Task, LeaseCheck> leased : tasks.entrySet()) {
+                    Task task = leased.getKey();
+                    BlobStatus status = statuses.getOrDefault(BlobId.parse(task.subject()), new BlobStatus.Unknown());
+                    long bytes = status instanceof BlobStatus.Live live
+                            ? live.layout().length()
+                            : 0;
+                    averageBytes.updateAndGet(average -> average + (bytes - average) / MAX_TASKS);
+                    repairs.put(task, window.start(threads, bytes, () -> repair(task, status, leased.getValue())));
+                }
+            } finally {
+                turn.release();
+            }
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Map<Task, TaskOutcome> outcomes = new HashMap<>();
+        repairs.forEach((task, repair) -> {
+            try {
+                outcomes.put(task, BlobWindow.resultOf(repair));
+            } catch (LeaseLostException _) {
+                // The task has no outcome, because another worker may have it.
+            } catch (RuntimeException e) {
+                outcomes.put(task, new TaskOutcome.Failed(e));
+            }
+        });
+        return outcomes;
+    }
+
+    private TaskOutcome repair(Task task, BlobStatus status, LeaseCheck lease) throws InterruptedException {
+        lease.requireHeld();
+        if (!(status instanceof BlobStatus.Live blob)) {
+            return new TaskOutcome.Done("the blob is not live; nothing to repair");
+        }
+        Duration delay = RetryDelay.FOR_DRIVES.delayFor(task, clock.instant());
+        try {
+            return switch (reconciler.reconcile(blob, Goal.REPAIR, examine(blob, lease))) {
+                case MoveResult.Moved _ -> new TaskOutcome.Done("the lost shards are rebuilt");
+                case MoveResult.Changed _ -> new TaskOutcome.Done("no shard is lost, or the blob is not live");
+                case MoveResult.Failed failed -> new TaskOutcome.Postponed(delay, failed.reason());
+            };
+        } catch (TooFewShardsException e) {
+            // If too many shards are lost, an operator must see the task fail.
+            return e.damages().stream().allMatch(ShardDamage::isLoss)
+                    ? new TaskOutcome.Failed(e)
+                    : new TaskOutcome.Postponed(delay, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Reads every shard if damage was reported, or if no known loss explains the task. */
+    private BlobFindings examine(BlobStatus.Live blob, LeaseCheck lease) throws InterruptedException {
+        BlobLayout layout = blob.layout();
+        BlobFindings findings = new BlobFindings();
+        Set<Integer> lost = reconciler.lostSlots(layout, findings);
+        if (!lost.isEmpty() && !blob.damaged()) {
+            return findings;
+        }
+        List<ShardId> intact = new ArrayList<>();
+        for (int slot : layout.without(lost).drives().keySet()) {
+            lease.requireHeld();
+            ShardPlacement shard = layout.shard(slot).orElseThrow();
+            check.check(layout, slot, reconciler.urgencyOfRepair(layout, findings))
+                    .ifPresentOrElse(
+                            failure -> findings.onDamage(new ShardDamage(layout.blob(), slot, shard, failure)),
+                            () -> intact.add(shard.shard()));
+        }
+        if (blob.damaged()) {
+            catalogue.noteIntact(layout.blob(), intact);
+        }
+        return findings;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Brings the shards of live blobs to where they belong. The queue of repairs and the scan of ranges find the blobs, one
+ * planner decides, and one executor writes and commits the new shards (docs/adr/0069-one-reconciler.md).
+ */
+@NullMarked
+package dev.anvil.gc.reconcile;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gc.drain;
-
-import org.jspecify.annotations.NullMarked;

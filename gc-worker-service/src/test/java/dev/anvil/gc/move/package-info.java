@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gc.move;
-
-import org.jspecify.annotations.NullMarked;

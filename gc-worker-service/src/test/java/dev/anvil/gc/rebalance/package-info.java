@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gc.rebalance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gc.reconcile;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gc.repair;
-
-import org.jspecify.annotations.NullMarked;
