@@ -11,6 +11,12 @@ import java.util.Collections;
 public record RedundancyScheme(int data, int parity) {
     public static final int MAX_SHARDS = 32;
 
+    /** Blobs up to this length are stored {@linkplain #asCopies() as copies}. */
+    public static final int SMALL_BYTES = 64 << 10;
+
+    /** Blobs up to this length are {@linkplain #narrowed() narrowed}. It includes 256 KiB after encryption. */
+    public static final int MEDIUM_BYTES = 257 << 10;
+
     public RedundancyScheme {
         if (data < 1 || parity < 0 || data + parity > MAX_SHARDS) {
             throw new IllegalArgumentException("invalid scheme: " + data + "+" + parity
@@ -92,6 +98,19 @@ public record RedundancyScheme(int data, int parity) {
     /** Returns the scheme that tolerates as many losses with whole copies, which is cheaper for small objects. */
     public RedundancyScheme asCopies() {
         return copies(parity + 1);
+    }
+
+    /** Returns the scheme that tolerates as many losses with the fewest seeks, in at most twice the blob's size. */
+    public RedundancyScheme narrowed() {
+        return new RedundancyScheme(Math.min(data, Math.max(2, parity)), parity);
+    }
+
+    /** Returns the scheme for a blob of this length, if large blobs get this one (ADR 3). */
+    public RedundancyScheme forLength(long blobLength) {
+        if (blobLength > MEDIUM_BYTES) {
+            return this;
+        }
+        return blobLength > SMALL_BYTES ? narrowed() : asCopies();
     }
 
     public int shards() {
