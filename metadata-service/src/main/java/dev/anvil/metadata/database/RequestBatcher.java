@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Batches concurrent queries into one SQL statement. Only a few statements run at once; further callers wait for the
  * next one and share it, as in <a href="https://doi.org/10.1145/1810479.1810540">flat combining</a>. So the cost per
  * caller falls with the number of callers, and a single caller waits for no other statement.
+ *
+ * <p>If commits take as long as the flush of a rotating disk, the leader first waits for as many callers as there
+ * were recently, like the <a href="https://docs.kernel.org/admin-guide/ext4.html">max_batch_time of ext4</a>. Puts then
+ * move in one group, and their shards and their commit no longer pull the head of a disk away from each other.
  *
  * <p>If no statement has completed for a while, new callers run on their own instead of waiting behind statements that
  * hang; the connection pool then reports the problem.
@@ -28,6 +33,8 @@ public final class RequestBatcher<Q, R> {
     private static final int MAX_STATEMENTS = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4);
 
     private static final Duration STALLED_AFTER = Duration.ofMillis(500);
+
+    private static final long SLOW_STATEMENT_NANOS = Duration.ofMillis(10).toNanos();
 
     private enum CallerDuty {
         LEADER,
@@ -44,17 +51,36 @@ public final class RequestBatcher<Q, R> {
     private final Queue<BatchedRequest<Q, R>> waiting = new ArrayDeque<>();
     private int running;
     private long lastCompletion;
+    private final long maxGatherNanos;
+    private final Condition gathered = lock.newCondition();
+    private boolean gathering;
+    private int runningQueries;
+    private int recentCallers;
+
+    /** Falls at once and rises slowly, so it is the time that a statement takes at least. */
+    private long statementNanos;
 
     /**
      * @param maxQueries the number of queries in one statement
      * @param statement returns the results in the order of the queries
      */
     public RequestBatcher(int maxQueries, Function<List<Q>, List<R>> statement) {
-        this(MAX_STATEMENTS, maxQueries, statement, System::nanoTime);
+        this(maxQueries, Duration.ZERO, statement);
+    }
+
+    /** @param maxGather how long a slow statement may wait for more callers */
+    public RequestBatcher(int maxQueries, Duration maxGather, Function<List<Q>, List<R>> statement) {
+        this(MAX_STATEMENTS, maxQueries, maxGather, statement, System::nanoTime);
     }
 
     /** @param maxStatements the number of statements that run at the same time */
-    RequestBatcher(int maxStatements, int maxQueries, Function<List<Q>, List<R>> statement, LongSupplier nanoClock) {
+    RequestBatcher(
+            int maxStatements,
+            int maxQueries,
+            Duration maxGather,
+            Function<List<Q>, List<R>> statement,
+            LongSupplier nanoClock) {
+        this.maxGatherNanos = maxGather.toNanos();
         this.nanoClock = nanoClock;
         this.maxStatements = maxStatements;
         this.maxQueries = maxQueries;
@@ -94,7 +120,7 @@ public final class RequestBatcher<Q, R> {
         lock.lock();
         try {
             long now = nanoClock.getAsLong();
-            if (running < maxStatements) {
+            if (running < maxStatements && !gathering) {
                 running++;
                 lastCompletion = now;
                 return CallerDuty.LEADER;
@@ -103,6 +129,7 @@ public final class RequestBatcher<Q, R> {
                 return CallerDuty.ALONE;
             }
             waiting.add(request);
+            gathered.signal();
             return CallerDuty.FOLLOWER;
         } finally {
             lock.unlock();
@@ -111,15 +138,19 @@ public final class RequestBatcher<Q, R> {
 
     @SuppressWarnings("ThreadPriorityCheck") // The result does not depend on the scheduler, only the size of batches.
     private void runBatchWith(BatchedRequest<Q, R> request) {
+        List<BatchedRequest<Q, R>> batch = List.of();
+        long began = 0;
         try {
             if (Thread.currentThread().isVirtual()) {
                 // If the processors are busy, requests that are ready to run can join the batch. Otherwise this thread
                 // continues at once.
                 Thread.yield();
             }
-            run(withWaitingRequests(request));
+            batch = withWaitingRequests(request);
+            began = nanoClock.getAsLong();
+            run(batch);
         } finally {
-            startNext();
+            startNext(batch.size(), began);
         }
     }
 
@@ -154,22 +185,45 @@ public final class RequestBatcher<Q, R> {
     private List<BatchedRequest<Q, R>> withWaitingRequests(BatchedRequest<Q, R> request) {
         lock.lock();
         try {
+            if (statementNanos >= SLOW_STATEMENT_NANOS && !gathering) {
+                awaitRecentCallers();
+            }
             List<BatchedRequest<Q, R>> batch = new ArrayList<>(Math.min(maxQueries, waiting.size() + 1));
             batch.add(request);
             while (batch.size() < maxQueries && !waiting.isEmpty()) {
                 batch.add(waiting.remove());
             }
+            runningQueries += batch.size();
             return batch;
         } finally {
             lock.unlock();
         }
     }
 
-    private void startNext() {
+    private void awaitRecentCallers() {
+        gathering = true;
+        try {
+            long left = Math.min(2 * statementNanos, maxGatherNanos);
+            while (left > 0 && waiting.size() + 1 < recentCallers) {
+                left = gathered.awaitNanos(left);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            gathering = false;
+        }
+    }
+
+    private void startNext(int completedQueries, long began) {
         lock.lock();
         try {
             lastCompletion = nanoClock.getAsLong();
-            @Nullable BatchedRequest<Q, R> next = waiting.poll();
+            long took = lastCompletion - began;
+            statementNanos = Math.min(took, statementNanos + SLOW_STATEMENT_NANOS / 4);
+            int callers = runningQueries + waiting.size() + (gathering ? 1 : 0);
+            recentCallers = Math.min(maxQueries, Math.max(callers, recentCallers - 1));
+            runningQueries -= completedQueries;
+            @Nullable BatchedRequest<Q, R> next = gathering ? null : waiting.poll();
             if (next == null) {
                 running--;
             } else {

@@ -9,6 +9,7 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteBatcher<Q, R> {
     static final int MAX_BATCH_SIZE = 32;
+
+    private static final Duration MAX_GATHER = Duration.ofMillis(100);
 
     /**
      * Another transaction holds the lock of the bucket or the key. The other writes of the batch do not wait for it.
@@ -45,7 +48,7 @@ final class WriteBatcher<Q, R> {
     private final Map<String, ?> parameters;
     private final RowReader<Q, R> reader;
     private final RequestBatcher<Q, Outcome<R>> batcher =
-            new RequestBatcher<>(MAX_BATCH_SIZE, this::executeUnlessQueued);
+            new RequestBatcher<>(MAX_BATCH_SIZE, MAX_GATHER, this::executeUnlessQueued);
 
     /**
      * @param sql executes the records in {@code :writes}, and returns a row with the outcome of each write, in order

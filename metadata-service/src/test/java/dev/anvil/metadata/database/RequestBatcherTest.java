@@ -44,7 +44,8 @@ class RequestBatcherTest {
 
     @Test
     void singleCallerDoesNotWait() {
-        RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(1, 8, this::doubled, this::readClock);
+        RequestBatcher<Integer, Integer> batcher =
+                new RequestBatcher<>(1, 8, Duration.ZERO, this::doubled, this::readClock);
         mayEnd.release(2);
         assertThat(batcher.execute(4)).isEqualTo(8);
         assertThat(batcher.execute(5)).isEqualTo(10);
@@ -53,7 +54,8 @@ class RequestBatcherTest {
 
     @Test
     void callersShareTheNextStatementWhileAllAreRunning() throws Exception {
-        RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(1, 3, this::held, this::readClock);
+        RequestBatcher<Integer, Integer> batcher =
+                new RequestBatcher<>(1, 3, Duration.ZERO, this::held, this::readClock);
         Future<Integer> first = submit(batcher, 0);
         assertThat(nextStatement()).containsExactly(0);
         List<Future<Integer>> others = new ArrayList<>();
@@ -73,6 +75,40 @@ class RequestBatcherTest {
         }
     }
 
+    /** Each statement is a flush on the disks of the standbys. */
+    @Test
+    void slowCommitWaitsForAsManyCallersAsThereWereRecently() throws Exception {
+        RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(
+                1,
+                8,
+                LONG,
+                queries -> {
+                    List<Integer> results = held(queries);
+                    now.addAndGet(LONG.toNanos());
+                    return results;
+                },
+                this::readClock);
+        // The batcher learns how slow commits are from a single caller, which never waits.
+        for (int query = 0; query < 10_000; query++) {
+            mayEnd.release();
+            batcher.execute(query);
+        }
+        statements.clear();
+        Future<Integer> first = callers.submit(() -> batcher.execute(0));
+        nextStatement();
+        for (int query : List.of(1, 2)) {
+            var _ = callers.submit(() -> batcher.execute(query));
+            awaitWaiting(batcher, query);
+        }
+        mayEnd.release();
+        first.get();
+        assertThat(statements.poll(50, TimeUnit.MILLISECONDS)).isNull();
+
+        var _ = callers.submit(() -> batcher.execute(3));
+
+        assertThat(nextStatement()).containsExactly(1, 2, 3);
+    }
+
     @Test
     void numberOfConcurrentStatementsIsLimited() throws Exception {
         AtomicInteger underWay = new AtomicInteger();
@@ -80,6 +116,7 @@ class RequestBatcherTest {
         RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(
                 2,
                 4,
+                Duration.ZERO,
                 queries -> {
                     most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
                     Thread.yield();
@@ -104,6 +141,7 @@ class RequestBatcherTest {
         RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(
                 1,
                 8,
+                Duration.ZERO,
                 queries -> {
                     List<Integer> answers = held(queries);
                     if (queries.contains(2)) {
@@ -130,6 +168,7 @@ class RequestBatcherTest {
         RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(
                 1,
                 8,
+                Duration.ZERO,
                 queries -> {
                     List<Integer> answers = held(queries);
                     if (queries.contains(2)) {
@@ -158,7 +197,11 @@ class RequestBatcherTest {
     @Test
     void callersDoNotWaitForHangingStatements() throws Exception {
         RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(
-                1, 8, queries -> queries.contains(1) ? held(queries) : doubled(queries), this::readClock);
+                1,
+                8,
+                Duration.ZERO,
+                queries -> queries.contains(1) ? held(queries) : doubled(queries),
+                this::readClock);
         Future<Integer> hangs = submit(batcher, 1);
         nextStatement();
         now.addAndGet(Duration.ofMillis(400).toNanos());
@@ -175,7 +218,8 @@ class RequestBatcherTest {
 
     @Test
     void interruptedCallerStillExecutesTheStatement() throws Exception {
-        RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(1, 8, this::held, this::readClock);
+        RequestBatcher<Integer, Integer> batcher =
+                new RequestBatcher<>(1, 8, Duration.ZERO, this::held, this::readClock);
         Future<Integer> first = submit(batcher, 1);
         nextStatement();
         ConcurrentLinkedQueue<Object> results = new ConcurrentLinkedQueue<>();
