@@ -44,7 +44,7 @@ class DegradedStartIT {
         Path data = folder.resolve("data");
         Tool tool = new Tool(folder, Map.of());
         String file =
-                Files.writeString(folder.resolve("file"), "x".repeat(200_000)).toString();
+                Files.writeString(folder.resolve("file"), "x".repeat(300_000)).toString();
         try (Instance up = Instance.up(data, Map.of())) {
             up.anvil("mb", "photos").succeeded();
             up.anvil("object", "put", file, "photos/before").succeeded();

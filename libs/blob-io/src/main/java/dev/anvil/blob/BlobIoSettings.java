@@ -1,6 +1,7 @@
 package dev.anvil.blob;
 
 import dev.anvil.model.BlobLayout;
+import dev.anvil.model.RedundancyScheme;
 import java.time.Duration;
 
 /**
@@ -33,7 +34,7 @@ public record BlobIoSettings(
         int readAheadUnits) {
     public static final BlobIoSettings DEFAULT = new BlobIoSettings(
             256 * 1024,
-            64 * 1024,
+            RedundancyScheme.SMALL_BYTES,
             Duration.ofSeconds(5),
             Duration.ofSeconds(20),
             Duration.ofSeconds(30),
@@ -67,6 +68,11 @@ public record BlobIoSettings(
         if (readAheadUnits < 1 || readAheadUnits > 16) {
             throw new IllegalArgumentException("readAheadUnits is " + readAheadUnits + "; choose 1 to 16");
         }
+    }
+
+    /** Is {@link RedundancyScheme#forLength}, with both limits in proportion to {@code smallBytes}. */
+    RedundancyScheme schemeFor(long blobLength, RedundancyScheme ofLargeBlobs) {
+        return ofLargeBlobs.forLength(Math.ceilDiv(blobLength * RedundancyScheme.SMALL_BYTES, Math.max(1, smallBytes)));
     }
 
     private static void requirePositive(Duration duration, String name) {

@@ -43,8 +43,7 @@ public final class BlobWriter {
      * drives permit (docs/PROTOCOL.md, rule SEALED); slots missing from the layout need a repair. After an exception,
      * at most unreferenced shards remain, which the sweep deletes.
      *
-     * <p>A body up to the threshold for small objects is replicated instead of erasure-coded; the layout contains the
-     * scheme that was used.
+     * <p>A short body gets fewer data shards, or is replicated; the layout contains the scheme that was used.
      *
      * @param blob a new id that is used for this call only, because the shard ids are derived from it
      * @param drives distinct drives, best first; {@link WritePlan} chooses among them, and may narrow the scheme
@@ -70,8 +69,8 @@ public final class BlobWriter {
                 context.buffers().release(first);
                 count += body.readNBytes(data, count, stripeBytes - count);
             }
-            boolean small = count <= context.settings().smallBytes();
-            WriteAttempts attempts = new WriteAttempts(context, blob, scheme, drives, minNodes, small);
+            int maxLength = count < stripeBytes ? count : Integer.MAX_VALUE;
+            WriteAttempts attempts = new WriteAttempts(context, blob, scheme, drives, minNodes, maxLength);
             BlobLayout written = count < stripeBytes
                     ? writeFromMemory(attempts, data, count)
                     : strengthen(attempts, writeFromStream(attempts, data, stripeBytes, body));

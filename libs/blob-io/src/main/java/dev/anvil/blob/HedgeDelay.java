@@ -26,8 +26,9 @@ final class HedgeDelay {
         this.delayNanos = maxNanos;
     }
 
-    long nanos() {
-        return delayNanos;
+    /** Returns the delay for a read that takes this many units in one access. */
+    long nanos(int units) {
+        return Math.clamp(units * minNanos, delayNanos, maxNanos);
     }
 
     synchronized void addSample(long nanos) {

@@ -22,12 +22,19 @@ final class StripeReader implements AutoCloseable {
     /** How many times the state of drives is checked again during the timeout for drives that are down. */
     private static final int DOWN_CHECKS = 4;
 
+    /** A rotating disk reads up to this many units in one access. */
+    private static final int MAX_HEDGE_COST = 32;
+
     private final BlobIoContext context;
     private final BlobLayout blob;
     private final StripeLayout stripes;
     private final SlotSet wanted;
     private final DamageListener listener;
     private final int end;
+
+    /** A long read waits behind other long accesses, and a hedge adds one. It therefore hedges later and less often. */
+    private final int hedgeCost;
+
     private final SourceCandidates sources;
     private final SingleConsumerQueue<ShardSource.Arrival> arrivals = new SingleConsumerQueue<>();
     private final List<ShardDamage> damages = new ArrayList<>();
@@ -58,6 +65,7 @@ final class StripeReader implements AutoCloseable {
         this.next = firstStripe;
         this.end = end;
         this.sources = new SourceCandidates(context, blob, lost, this::onArrival);
+        this.hedgeCost = Math.clamp(end - firstStripe, 1, MAX_HEDGE_COST);
     }
 
     boolean hasNext() {
@@ -104,7 +112,8 @@ final class StripeReader implements AutoCloseable {
                 reserves.stream().limit(Math.max(0, missing)).toList();
         if (!isComplete(sources.active())) {
             requested.forEach(source -> start(source, stripe));
-        } else if (context.hedgeBudget().tryAcquire(requested.size() - insteadOfSlowDrives(requested, stripe))) {
+        } else if (context.hedgeBudget()
+                .tryAcquire(hedgeCost * (requested.size() - insteadOfSlowDrives(requested, stripe)))) {
             context.statistics().add(Event.HEDGED_SHARD, requested.size());
             requested.forEach(source -> start(source, stripe));
         }
@@ -130,7 +139,7 @@ final class StripeReader implements AutoCloseable {
     }
 
     private void await(int stripe) {
-        long delay = context.hedgeDelay().nanos();
+        long delay = context.hedgeDelay().nanos(hedgeCost);
         long waitStart = System.nanoTime();
         Duration readTimeout = context.settings().readTimeout();
         Duration downTimeout = context.settings().downTimeout();

@@ -27,7 +27,7 @@ final class WriteAttempts implements BlobWrite.Supervisor {
     private final RedundancyScheme preferred;
     private final List<DriveId> drives;
     private final int minNodes;
-    private final boolean small;
+    private final int maxLength;
     private final Map<DriveId, ShardException> failures = new HashMap<>();
 
     /** Whether any drive was avoided or has failed. Otherwise the first attempt is the best one. */
@@ -42,13 +42,13 @@ final class WriteAttempts implements BlobWrite.Supervisor {
             RedundancyScheme preferred,
             List<DriveId> drives,
             int minNodes,
-            boolean small) {
+            int maxLength) {
         this.context = context;
         this.blob = blob;
         this.preferred = preferred;
         this.drives = drives;
         this.minNodes = minNodes;
-        this.small = small;
+        this.maxLength = maxLength;
         renewDeadline();
     }
 
@@ -138,7 +138,7 @@ final class WriteAttempts implements BlobWrite.Supervisor {
         if (!faster.equals(plan) && isSufficient(faster)) {
             plan = faster;
         }
-        return small ? plan.asCopies() : plan;
+        return WritePlan.onFirstOf(plan.drives(), context.settings().schemeFor(maxLength, plan.scheme()));
     }
 
     private List<DriveId> working() {

@@ -69,7 +69,7 @@ public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
         return new WritePlan(new RedundancyScheme(data, scheme.parity()), chosen);
     }
 
-    private static WritePlan onFirstOf(List<DriveId> drives, RedundancyScheme scheme) {
+    static WritePlan onFirstOf(List<DriveId> drives, RedundancyScheme scheme) {
         return new WritePlan(scheme, drives.subList(0, Math.min(drives.size(), scheme.shards())));
     }
 

@@ -63,7 +63,8 @@ final class BlobIoTest extends OnFakeDrives {
             BlobLayout blob = write(scheme, drives.add(scheme.shards()), body);
             assertThat(blob.length()).isEqualTo(length);
             assertThat(blob.missingSlots()).isEmpty();
-            assertThat(blob.scheme()).isEqualTo(length <= SMALL ? scheme.asCopies() : scheme);
+            assertThat(blob.scheme())
+                    .isEqualTo(length <= SMALL ? scheme.asCopies() : length <= UNIT + 16 ? scheme.narrowed() : scheme);
             assertThat(read(blob, ByteRange.whole(length))).isEqualTo(body);
             for (int i = 0; i < 30; i++) {
                 int from = random.nextInt(length + 1);

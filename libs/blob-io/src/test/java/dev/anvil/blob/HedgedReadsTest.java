@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Six drives with a short delay for every read, until one or all of them become slower. */
@@ -47,7 +48,7 @@ final class HedgedReadsTest {
     private final FakeDrives memory = new FakeDrives();
     private final DelayingDrives drives = new DelayingDrives(memory);
     private final BlobIo io = on(drives, BlobIoSettings.DEFAULT);
-    private final byte[] body = new byte[1 << 18];
+    private final byte[] body = new byte[300_000];
 
     @Test
     @RunsIn(Level.LATENCY)
@@ -130,6 +131,21 @@ final class HedgedReadsTest {
                 .read(blob, ByteRange.whole(body.length), BlobSink.to(out), _ -> {});
 
         assertThat(out.toByteArray()).isEqualTo(body);
+    }
+
+    /** Each shard costs a rotating disk one seek. */
+    @ParameterizedTest
+    @CsvSource({"65536, 1", "65537, 2", "262144, 2", "263168, 2", "263169, 4"})
+    void shortBlobIsReadFromFewerDrivesAndSurvivesAsManyLosses(int length, int shardsRead) throws IOException {
+        BlobLayout blob = write(length);
+
+        on(drives, patientFor(Duration.ofMinutes(1), Duration.ofHours(1)))
+                .reader()
+                .read(blob, ByteRange.whole(length), _ -> {}, _ -> {});
+
+        assertThat(drives.reads).hasValue(shardsRead);
+        assertThat(blob.shards()).hasSize(shardsRead + 2);
+        assertThat(blob.scheme()).isEqualTo(new RedundancyScheme(4, 2).forLength(length));
     }
 
     private static BlobIo on(DrivesClient drives, BlobIoSettings settings) {

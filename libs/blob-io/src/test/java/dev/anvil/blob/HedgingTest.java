@@ -11,19 +11,25 @@ final class HedgingTest {
     @Test
     void hedgeDelayFollowsTheMeasuredLatency() {
         HedgeDelay delay = new HedgeDelay(Duration.ofMillis(20), Duration.ofMillis(500));
-        assertThat(delay.nanos()).isEqualTo(Duration.ofMillis(500).toNanos());
+        assertThat(delay.nanos(1)).isEqualTo(Duration.ofMillis(500).toNanos());
         for (int i = 0; i < 1000; i++) {
             delay.addSample(Duration.ofMillis(1).toNanos());
         }
-        assertThat(delay.nanos()).isEqualTo(Duration.ofMillis(20).toNanos());
+        assertThat(delay.nanos(1)).isEqualTo(Duration.ofMillis(20).toNanos());
+        assertThat(delay.nanos(8))
+                .as("delay for a part")
+                .isEqualTo(Duration.ofMillis(160).toNanos());
+        assertThat(delay.nanos(32))
+                .as("delay for a long read")
+                .isEqualTo(Duration.ofMillis(500).toNanos());
         for (int i = 0; i < 10_000; i++) {
             delay.addSample(Duration.ofMillis(i % 100 == 0 ? 5000 : 30).toNanos());
         }
-        assertThat(delay.nanos()).isEqualTo(Duration.ofMillis(90).toNanos());
+        assertThat(delay.nanos(1)).isEqualTo(Duration.ofMillis(90).toNanos());
         for (int i = 0; i < 1000; i++) {
             delay.addSample(Duration.ofSeconds(2).toNanos());
         }
-        assertThat(delay.nanos()).isEqualTo(Duration.ofMillis(500).toNanos());
+        assertThat(delay.nanos(1)).isEqualTo(Duration.ofMillis(500).toNanos());
     }
 
     @Test

@@ -66,6 +66,16 @@ public record Disk(String name, boolean rotating) {
         return Optional.of(new Disk(String.join("+", names), rotating));
     }
 
+    /** Linux does not tell what is below a pool or an unknown device, and memory cards are too slow to count. */
+    public boolean isSsd() {
+        return !rotating && devices().stream().allMatch(device -> device.matches("(nvme|sd|x?vd)\\w+"));
+    }
+
+    /** Returns whether this is a ZFS pool or consists of several devices, so that it may have redundancy of its own. */
+    public boolean isArray() {
+        return name.startsWith("pool ") || devices().size() > 1;
+    }
+
     /** Returns whether the failure of one device can destroy both. */
     public boolean overlaps(Disk other) {
         return !Collections.disjoint(devices(), other.devices());

@@ -375,6 +375,9 @@ public final class ShardPlanner {
     }
 
     private RedundancyScheme schemeOf(BlobLayout blob, RedundancyScheme ofLargeBlobs) {
+        if (blob.length() > RedundancyScheme.SMALL_BYTES) {
+            return ofLargeBlobs.forLength(blob.length());
+        }
         return blob.scheme().isCopies() && blob.length() <= smallBytes ? ofLargeBlobs.asCopies() : ofLargeBlobs;
     }
 

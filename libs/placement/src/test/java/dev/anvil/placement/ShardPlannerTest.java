@@ -154,12 +154,12 @@ class ShardPlannerTest {
         NodeId node = addNode("", 4);
         fillTo(0.1);
         store(SMALL, TWO_TWO.asCopies());
+        store(RedundancyScheme.MEDIUM_BYTES, TWO_TWO);
         for (int count = 5; count <= 12; count++) {
             addDrive(node, "", random.nextLong(), CAPACITY);
             rebalance();
             RedundancyScheme scheme = RedundancyScheme.forDrives(count);
-            assertThat(blobs)
-                    .allMatch(blob -> blob.scheme().equals(blob.length() > SMALL ? scheme : scheme.asCopies()));
+            assertThat(blobs).allMatch(blob -> blob.scheme().equals(scheme.forLength(blob.length())));
         }
     }
 
@@ -169,7 +169,7 @@ class ShardPlannerTest {
         RedundancyScheme usual = RedundancyScheme.forDrives(3 * drivesPerNode);
         addNode("", drivesPerNode);
         addNode("", drivesPerNode);
-        store(100_000, usual.forRemainingNodes(List.of(drivesPerNode, drivesPerNode)));
+        store(300_000, usual.forRemainingNodes(List.of(drivesPerNode, drivesPerNode)));
         rebalance();
         addNode("", drivesPerNode);
 
@@ -443,7 +443,7 @@ class ShardPlannerTest {
     private void fillTo(double share) {
         RedundancyScheme scheme = RedundancyScheme.forDrives(drives.size());
         for (long bytes = 0; bytes < share * CAPACITY * drives.size(); ) {
-            long length = SMALL + 1L + random.nextInt(1_000_000);
+            long length = RedundancyScheme.MEDIUM_BYTES + 1L + random.nextInt(500_000);
             store(length, scheme);
             bytes += scheme.shards() * scheme.shardBytes(length);
         }

@@ -6,6 +6,7 @@ import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -26,6 +27,15 @@ class DriveConfiguration {
     @Bean
     MemoryAccount driveBuffers(MemoryBudget memory) {
         return memory.openShare("drive-buffers", MemoryArea.DIRECT, 26);
+    }
+
+    @Bean
+    RunBuffers runBuffers(MemoryBudget memory) {
+        MemoryAccount account = memory.openShare("write-runs", MemoryArea.DIRECT, 4);
+        RunBuffers buffers = new RunBuffers(account.maxBytes());
+        account.countOutside(buffers::usedBytes);
+        account.whenIdle(buffers::dropUnused);
+        return buffers;
     }
 
     @Bean

@@ -16,6 +16,7 @@ import dev.anvil.storage.engine.SuperblockStore;
 import dev.anvil.storage.engine.disk.DriveProbe;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,7 @@ final class DriveOpener implements AutoCloseable {
     private final StorageSettings settings;
     private final MissingMountDetector mounts;
     private final InstantSource clock;
+    private final RunBuffers runBuffers;
     private final SecureRandom random = new SecureRandom();
 
     /** The resources of each folder in the order in which they were opened: the lock file and then the drive. */
@@ -76,7 +78,13 @@ final class DriveOpener implements AutoCloseable {
 
     private volatile boolean closed;
 
-    DriveOpener(StorageSettings settings, MissingMountDetector mounts, MemoryAccount buffers, InstantSource clock) {
+    DriveOpener(
+            StorageSettings settings,
+            MissingMountDetector mounts,
+            MemoryAccount buffers,
+            RunBuffers runBuffers,
+            InstantSource clock) {
+        this.runBuffers = runBuffers;
         this.writingDirectly = settings.directWrites() ? reserveBuffers(settings.folders(), buffers) : Set.of();
         buffers.whenIdle(() -> directories.values().forEach(FileSystemDriveDirectory::dropUnusedBuffers));
         this.mounts = mounts;
@@ -170,6 +178,7 @@ final class DriveOpener implements AutoCloseable {
      */
     synchronized void saveKnownDrives(LocalDrives drives) {
         List<Path> present = drives.folders();
+        runBuffers.setDriveCount(present.size());
         for (Path folder : folders) {
             if (!present.contains(folder)) {
                 knownDrives = knownDrives.without(folder);
@@ -404,6 +413,9 @@ final class DriveOpener implements AutoCloseable {
             }
             String device = Files.getFileStore(folder).name();
             Optional<Disk> disk = SharedFileSystemDetector.disk(folder);
+            if (disk.filter(known -> mayRotate(known, directory.driveCount())).isPresent()) {
+                directory.setRotating(runBuffers);
+            }
             Optional<DriveId> replaced = claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty();
             DriveSettings engine = settings.engine(directory.totalBytes());
             DriveLoad load = DriveLoad.start(String.valueOf(folder.getFileName()), clock, progress -> {
@@ -416,6 +428,14 @@ final class DriveOpener implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             return refused(folder, knownId, e);
         }
+    }
+
+    /**
+     * Virtual disks claim to rotate whatever is below them, and pools and network file systems do not tell. They are
+     * assumed to rotate unless they hold several drives, as in a trial.
+     */
+    static boolean mayRotate(Disk disk, int drives) {
+        return drives == 1 ? !disk.isSsd() : disk.rotating() && disk.name().startsWith("sd");
     }
 
     /** Returns what has become of a loading drive after at most this time. */

@@ -9,12 +9,15 @@ import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Frees the space of dead records. It deletes segments without live records and copies the live records of others to
@@ -42,6 +45,8 @@ final class Compaction {
     private final DriveHealth health;
     private final ReentrantLock lock;
     private final RecordReader records;
+    private final ReadAhead readAhead;
+    private final RunWriter runs;
     private final CompactionThreshold threshold;
     private final SharedFileSystemSpace space;
     private final Pacer pacer;
@@ -59,6 +64,8 @@ final class Compaction {
             DriveHealth health,
             ReentrantLock lock,
             RecordReader records,
+            ReadAhead readAhead,
+            RunWriter runs,
             CompactionThreshold threshold,
             SharedFileSystemSpace space,
             Pacer pacer) {
@@ -74,6 +81,8 @@ final class Compaction {
         this.health = health;
         this.lock = lock;
         this.records = records;
+        this.readAhead = readAhead;
+        this.runs = runs;
         this.threshold = threshold;
         this.space = space;
         this.pacer = pacer;
@@ -120,7 +129,8 @@ final class Compaction {
                     segment -> log.isSettled(segment) && !segment.isDead() && !inUse.contains(segment.key());
             return segments.highest(tolerance.deadRatio(), eligible, MAX_CANDIDATES).stream()
                     .filter(tolerance::hasRoomFor)
-                    .findFirst();
+                    .findFirst()
+                    .or(() -> segments.firstFragmented(eligible).filter(tolerance::hasRoomFor));
         });
     }
 
@@ -153,13 +163,18 @@ final class Compaction {
         // The units of aborted shards count as live until this commit, and must not be copied.
         commits.commit();
         Optional<List<ShardRecord>> live = contents.liveRecords(victim, pacer::proceed);
-        if (live.isEmpty()) {
+        if (live.isEmpty() || (victim.is(Segment.Flag.FRAGMENTED) && !loadIntoCache(victim, live.get()))) {
             return;
         }
         long uncommitted = 0;
-        for (ShardRecord record : live.get()) {
-            long copied = copy(victim, record);
-            uncommitted += copied;
+        for (List<ShardRecord> run : runsOf(live.get())) {
+            readAhead.prefetch(run);
+            if (run.size() == 1) {
+                copy(victim, run.getFirst());
+            } else {
+                runs.asOneRun(() -> run.forEach(record -> copy(victim, record)));
+            }
+            uncommitted += run.stream().mapToLong(ShardRecord::size).sum();
             if (uncommitted >= COMMIT_EVERY_BYTES) {
                 commits.commit();
                 uncommitted = 0;
@@ -174,28 +189,70 @@ final class Compaction {
         index.update(update -> update.set(victim, Segment.Flag.EXHAUSTED, true));
     }
 
-    private long copy(Segment victim, ShardRecord record) {
-        if (record.slot() == ShardRecord.DELETION) {
-            return appendIfLive(record, RecordHeader.of(RecordType.DELETE, record.shard(), 0));
+    /** Reads in the order of the file, so that copying shard by shard needs no seeks. Returns false at a close. */
+    private boolean loadIntoCache(Segment victim, List<ShardRecord> live) {
+        for (List<ShardRecord> piece :
+                split(live.stream().filter(record -> record.slot() >= 0).toList())) {
+            readAhead.prefetch(piece);
+            // This waits for the whole piece.
+            var _ = read(victim, piece.getLast());
+            if (!pacer.proceed()) {
+                return false;
+            }
         }
-        try {
-            StoredRecord stored = records.read(victim, record, ByteBuffer::allocate);
-            return appendIfLive(record, stored.header(), stored.payload());
-        } catch (ShardCorrupt _) {
-            // The reader has recorded the corruption. The other records are copied.
-            return 0;
+        return true;
+    }
+
+    private static List<List<ShardRecord>> runsOf(List<ShardRecord> live) {
+        return live.stream()
+                .collect(Collectors.groupingBy(ShardRecord::shard, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(ofShard -> split(ofShard).stream())
+                .toList();
+    }
+
+    private static List<List<ShardRecord>> split(List<ShardRecord> all) {
+        List<List<ShardRecord>> pieces = new ArrayList<>();
+        long bytes = 0;
+        for (int first = 0, end = 1; end <= all.size(); end++) {
+            bytes += all.get(end - 1).size();
+            if (bytes >= RunWriter.RUN_BYTES || end == all.size()) {
+                pieces.add(all.subList(first, end));
+                first = end;
+                bytes = 0;
+            }
+        }
+        return pieces;
+    }
+
+    private void copy(Segment victim, ShardRecord record) {
+        if (record.slot() == ShardRecord.DELETION) {
+            appendIfLive(record, RecordHeader.of(RecordType.DELETE, record.shard(), 0));
+        } else {
+            read(victim, record).ifPresent(stored -> appendIfLive(record, stored.header(), stored.payload()));
         }
     }
 
-    private long appendIfLive(ShardRecord record, RecordHeader header, ByteBuffer... payload) {
-        return locked(() -> {
+    private Optional<StoredRecord> read(Segment victim, ShardRecord record) {
+        try {
+            return Optional.of(records.read(victim, record, ByteBuffer::allocate));
+        } catch (ShardCorrupt _) {
+            // The reader has recorded the corruption. The other records are copied.
+            return Optional.empty();
+        }
+    }
+
+    private void appendIfLive(ShardRecord record, RecordHeader header, ByteBuffer... payload) {
+        lock.lock();
+        try {
             // A shard that is being deleted must not be copied behind its deletion record.
-            if (deletion.isPending(record.shard()) || !index.isLive(record)) {
-                return 0;
+            if (!deletion.isPending(record.shard()) && index.isLive(record)) {
+                appender.appendFromReserve(header, payload);
             }
-            appender.appendFromReserve(header, payload);
-            return record.size();
-        });
+        } finally {
+            lock.unlock();
+        }
     }
 
     private <T> T locked(Supplier<T> action) {

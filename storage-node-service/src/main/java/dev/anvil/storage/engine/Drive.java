@@ -13,6 +13,7 @@ import dev.anvil.storage.engine.disk.DiskBudget;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
@@ -65,7 +66,7 @@ public final class Drive implements AutoCloseable {
     private final DriveDirectory directory;
     private final SuperblockStore superblocks;
     private final DriveSettings settings;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock;
     private final ShardIndex index;
     private final IndexStore store;
     private final SegmentTable segments = new SegmentTable();
@@ -75,6 +76,7 @@ public final class Drive implements AutoCloseable {
     private final SegmentLog log;
     private final GroupCommit commits;
     private final OpenShards openShards;
+    private final RunWriter runs;
     private final ShardDeleter deletion;
     private final RecordReader records;
     private final ShardReader reader;
@@ -124,6 +126,8 @@ public final class Drive implements AutoCloseable {
         this.storedSuperblock = superblock;
         this.settings = settings;
         this.clock = clock;
+        // An unfair lock would let a series of runs starve the syncs.
+        lock = new ReentrantLock(directory.isRotating());
         health = new DriveHealth(superblock.drive() + " (" + directory + ")");
         executor = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
         syncStall = new StallDetector(clock, StallDetector.LIMIT);
@@ -158,7 +162,15 @@ public final class Drive implements AutoCloseable {
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
         deletion = new ShardDeleter(appender, commits, index, openShards, quarantine);
         records = new RecordReader(files, index, health, readErrors, quarantine);
-        reader = new ShardReader(segments, index, records);
+        runs = new RunWriter(
+                directory.runBuffers(),
+                executor.newRunThread(settings.maxOpenShards()),
+                this::abortInLog,
+                health,
+                settings,
+                clock);
+        ReadAhead readAhead = new ReadAhead(directory, segments, clock);
+        reader = new ShardReader(segments, index, records, readAhead);
         contents = new SegmentContents(log, index, records, lock);
         scrub = newScrub(scrubEvery, Scrub.DAILY_BYTES, this::isOpen);
         wiper = new Wiper(
@@ -176,6 +188,8 @@ public final class Drive implements AutoCloseable {
                 health,
                 lock,
                 records,
+                readAhead,
+                runs,
                 new CompactionThreshold(directory, settings),
                 directory.space(),
                 pacer);
@@ -314,18 +328,46 @@ public final class Drive implements AutoCloseable {
     /**
      * Appends the next unit of a shard. The first unit opens the shard. Nothing is durable until the shard is sealed.
      *
-     * @throws StorageFailure if the unit was not appended; the shard is no longer open then
+     * @throws StorageFailure if this unit or an earlier one was not appended; the shard is no longer open then
      */
     public void append(ShardId shard, UnitData unit) {
         RecordHeader header = checkedHeader(RecordType.UNIT, shard, unit);
+        if (directory.isRotating() && unit.stripe() == 0 && header.length() == RunBuffers.BYTES) {
+            runs.begin(shard);
+        }
+        if (!gather(shard, header, unit)) {
+            appendNow(shard, header, unit.data());
+        }
+    }
+
+    private boolean gather(ShardId shard, RecordHeader header, UnitData unit) {
+        try {
+            requireNoStall();
+            return runs.gather(shard, header.length(), unit.data(), copy -> appendNow(shard, header, copy));
+        } catch (StorageFailure e) {
+            abort(shard);
+            throw e;
+        }
+    }
+
+    private void appendNow(ShardId shard, RecordHeader header, ByteBuffer... payload) {
         writeShard(shard, () -> {
-            openShards.append(shard, header, unit.data());
+            openShards.append(shard, header, payload);
             return true;
         });
     }
 
+    /** Completes when the disk has done the work that earlier calls of {@link #append} have left to it. */
+    public CompletableFuture<Void> runsWritten() {
+        return runs.written();
+    }
+
     /** Appends the last unit of a shard and seals it in one write. Completes when the shard is durable and readable. */
     public CompletableFuture<Void> appendLast(ShardId shard, UnitData unit, long length) {
+        if (unit.stripe() > 0 && runs.gathers(shard)) {
+            append(shard, unit);
+            return seal(shard, unit.stripe() + 1, length);
+        }
         RecordHeader header = checkedHeader(RecordType.LAST_UNIT, shard, unit);
         return writeShard(shard, () -> openShards.appendLast(shard, length, header, unit.data()));
     }
@@ -337,11 +379,16 @@ public final class Drive implements AutoCloseable {
      * open then
      */
     public CompletableFuture<Void> seal(ShardId shard, int units, long length) {
-        return writeShard(shard, () -> openShards.seal(shard, units, length));
+        return runs.finish(shard, () -> writeShard(shard, () -> openShards.seal(shard, units, length)));
     }
 
     /** Discards an open shard without waiting. If the drive is busy, the next round of maintenance does it. */
     public void abort(ShardId shard) {
+        runs.discard(shard);
+        abortInLog(shard);
+    }
+
+    private void abortInLog(ShardId shard) {
         if (!lock.tryLock()) {
             openShards.abandon(shard);
             return;
@@ -366,6 +413,7 @@ public final class Drive implements AutoCloseable {
 
     /** Deletes the shards in one commit. */
     CompletableFuture<Integer> delete(Collection<ShardId> shards) {
+        shards.forEach(runs::discard);
         return runWrite(lock, () -> deletion.delete(shards));
     }
 
@@ -376,12 +424,12 @@ public final class Drive implements AutoCloseable {
 
     /** Reads one unit and verifies its checksum. */
     public UnitData read(ShardId shard, int stripe) {
-        return read(shard, stripe, ByteBuffer::allocate);
+        return read(shard, stripe, stripe + 1, Urgency.CLIENT, ByteBuffer::allocate);
     }
 
-    /** Reads one unit into a buffer from the given pool and verifies its checksum. */
-    public UnitData read(ShardId shard, int stripe, ReadBufferAllocator buffers) {
-        return executor.read(() -> reader.read(shard, stripe, buffers));
+    /** Reads and verifies one unit for a caller that will also read the following ones before {@code end}. */
+    public UnitData read(ShardId shard, int stripe, int end, Urgency urgency, ReadBufferAllocator buffers) {
+        return executor.read(() -> reader.read(shard, stripe, end, urgency, buffers));
     }
 
     public boolean contains(ShardId shard) {
@@ -652,6 +700,7 @@ public final class Drive implements AutoCloseable {
     }
 
     private void expireIdleShardsAndHolds() {
+        runs.writePaused();
         lock.lock();
         try {
             openShards.expireIdle();
@@ -793,7 +842,7 @@ public final class Drive implements AutoCloseable {
         try {
             return runWrite(lock, action);
         } catch (DriveBusy e) {
-            abort(shard);
+            abortInLog(shard);
             throw e;
         }
     }

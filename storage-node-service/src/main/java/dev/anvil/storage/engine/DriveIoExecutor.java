@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -36,8 +37,8 @@ final class DriveIoExecutor implements AutoCloseable {
     DriveIoExecutor(String drive, Duration maxLockWait) {
         this.drive = drive;
         this.maxLockWait = maxLockWait;
-        this.readers = threads(READERS, "read-" + drive);
-        this.writers = threads(WRITERS, "write-" + drive);
+        this.readers = threads(READERS, MAX_WAITING, "read-" + drive);
+        this.writers = threads(WRITERS, MAX_WAITING, "write-" + drive);
     }
 
     private static int carriers() {
@@ -45,12 +46,17 @@ final class DriveIoExecutor implements AutoCloseable {
                 "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors());
     }
 
-    private static ThreadPoolExecutor threads(int count, String name) {
+    private static ThreadPoolExecutor threads(int count, int maxWaiting, String name) {
         ThreadFactory factory = Thread.ofPlatform().daemon().name(name + "-", 1).factory();
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING), factory);
+                count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(maxWaiting), factory);
         threads.allowCoreThreadTimeOut(true);
         return threads;
+    }
+
+    /** Returns a thread that works in order. Its queue has room for more than a {@link RunWriter} can submit. */
+    Executor newRunThread(int maxOpenShards) {
+        return threads(1, MAX_WAITING + maxOpenShards, "runs-" + drive);
     }
 
     <T> T read(Supplier<T> call) {

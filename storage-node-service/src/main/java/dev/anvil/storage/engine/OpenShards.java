@@ -5,6 +5,7 @@ import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.storage.engine.StorageFailure.ShardNotOpen;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
 import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shards that are being written. Requires the drive's lock.
@@ -31,6 +33,8 @@ final class OpenShards {
     private final InstantSource clock;
     /** Concurrent only so that shards can be counted and abandoned without the lock. */
     private final Map<ShardId, OpenShard> open = new ConcurrentHashMap<>();
+
+    private @Nullable OpenShard lastLongShard;
 
     OpenShards(
             SegmentLog log,
@@ -169,7 +173,14 @@ final class OpenShards {
     }
 
     private void addUnit(ShardId shard, OpenShard target, RecordHeader unit, ByteBuffer... payload) {
-        target.add(appendOrAbort(shard, unit, payload), unit.length(), clock.instant());
+        long location = appendOrAbort(shard, unit, payload);
+        if (target != lastLongShard && target.segmentKeys().contains(RecordLocation.segmentOf(location))) {
+            log.noteInterruptedRun();
+        }
+        if (unit.type() == RecordType.UNIT) {
+            lastLongShard = target;
+        }
+        target.add(location, unit.length(), clock.instant());
     }
 
     private long appendOrAbort(ShardId shard, RecordHeader header, ByteBuffer... payload) {

@@ -26,6 +26,9 @@ final class SegmentLog implements AutoCloseable {
     private static final int SMALL_RECORD = 128 << 10;
     private static final int ZEROS_PER_SMALL_BYTE = 8;
 
+    /** With shorter runs, seeks take more than a third of the time of a read. */
+    private static final int MIN_RUN_BYTES = 2 << 20;
+
     private final DriveDirectory directory;
     private final DriveId drive;
     private final DriveSettings settings;
@@ -43,6 +46,7 @@ final class SegmentLog implements AutoCloseable {
     private volatile long initialFileBytes;
     private long zeroedUpTo;
     private long smallBytes;
+    private long interruptedRuns;
 
     SegmentLog(
             DriveDirectory directory,
@@ -103,6 +107,14 @@ final class SegmentLog implements AutoCloseable {
 
     void noteAbort(ShardId shard) {
         unindexed.add(new LogEvent.ShardAborted(shard));
+    }
+
+    /** Notes that the last record costs its readers a seek, which sorting the segment would save. */
+    void noteInterruptedRun() {
+        if (directory.isRotating()
+                && ++interruptedRuns * MIN_RUN_BYTES > Math.max(settings.segmentBytes(), RunWriter.RUN_BYTES)) {
+            Objects.requireNonNull(active).set(Segment.Flag.FRAGMENTED, true);
+        }
     }
 
     /** Returns the events since the last call. */
@@ -199,6 +211,7 @@ final class SegmentLog implements AutoCloseable {
         segments.add(segment);
         unindexed.add(new LogEvent.SegmentBegun(segment));
         lastNumber = number;
+        interruptedRuns = 0;
         footer = new SegmentFooter();
         return segment;
     }
@@ -253,7 +266,7 @@ final class SegmentLog implements AutoCloseable {
         if (smallBytes > settings.segmentBytes() / 2) {
             spares.request();
         }
-        if (upTo <= zeroedUpTo) {
+        if (upTo <= zeroedUpTo || recordSize > SMALL_RECORD) {
             return;
         }
         long wanted = Math.min(settings.zeroAheadBytes(), smallBytes * ZEROS_PER_SMALL_BYTE);

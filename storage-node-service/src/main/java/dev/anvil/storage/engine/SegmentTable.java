@@ -6,9 +6,12 @@ import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.storage.engine.segment.Segment.Flag;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -27,6 +30,8 @@ final class SegmentTable {
     private final NavigableSet<Segment> ranked =
             new TreeSet<>(Comparator.comparingDouble(Segment::rank).reversed().thenComparingInt(Segment::number));
 
+    private final Set<Segment> fragmented = new LinkedHashSet<>();
+
     void add(Segment segment) {
         byKey.put(segment.key(), segment);
     }
@@ -34,6 +39,7 @@ final class SegmentTable {
     synchronized void remove(Segment segment) {
         byKey.remove(segment.key());
         ranked.remove(segment);
+        fragmented.remove(segment);
     }
 
     @Nullable
@@ -67,13 +73,27 @@ final class SegmentTable {
         if (segment.rank() > 0) {
             ranked.add(segment);
         }
+        if (segment.is(Flag.FRAGMENTED)) {
+            fragmented.add(segment);
+        }
+    }
+
+    synchronized Optional<Segment> firstFragmented(Predicate<Segment> eligible) {
+        return fragmented.stream()
+                .filter(segment -> !isLeftAlone(segment))
+                .filter(eligible)
+                .findFirst();
+    }
+
+    private static boolean isLeftAlone(Segment segment) {
+        return segment.is(Flag.HELD) || segment.is(Flag.UNRECOGNIZED) || segment.is(Flag.EXHAUSTED);
     }
 
     private static double rankOf(Segment segment) {
         if (segment.isDead()) {
             return segment.is(Flag.DROPPING) ? DROPPING : DEAD;
         }
-        if (segment.is(Flag.HELD) || segment.is(Flag.UNRECOGNIZED) || segment.is(Flag.EXHAUSTED)) {
+        if (isLeftAlone(segment)) {
             return 0;
         }
         return segment.is(Flag.COMPACT_SOON) ? COMPACT_SOON : segment.deadRatio();

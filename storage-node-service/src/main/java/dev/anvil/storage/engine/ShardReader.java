@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
@@ -17,18 +18,20 @@ final class ShardReader {
     private final SegmentTable segments;
     private final ShardIndex index;
     private final RecordReader records;
+    private final ReadAhead readAhead;
 
-    ShardReader(SegmentTable segments, ShardIndex index, RecordReader records) {
+    ShardReader(SegmentTable segments, ShardIndex index, RecordReader records, ReadAhead readAhead) {
         this.segments = segments;
         this.index = index;
         this.records = records;
+        this.readAhead = readAhead;
     }
 
     int units(ShardId shard) {
         return sealed(shard).units();
     }
 
-    UnitData read(ShardId shard, int stripe, ReadBufferAllocator buffers) {
+    UnitData read(ShardId shard, int stripe, int end, Urgency urgency, ReadBufferAllocator buffers) {
         for (int moves = 0; moves <= MAX_MOVES; moves++) {
             IndexedShard where = sealed(shard);
             if (stripe < 0 || stripe >= where.units()) {
@@ -37,6 +40,10 @@ final class ShardReader {
             ShardRecord unit = new ShardRecord(shard, stripe, where.locationOf(stripe));
             Segment segment = segments.withKey(RecordLocation.segmentOf(unit.location()));
             if (segment != null) {
+                if (stripe == 0 && urgency != Urgency.CLIENT) {
+                    readAhead.beforeScan(unit);
+                }
+                readAhead.beforeRead(where, stripe, end);
                 try {
                     RecordReader.StoredRecord record = records.read(segment, unit, buffers);
                     return new UnitData(stripe, record.header().payloadCrc(), true, record.payload());

@@ -27,6 +27,14 @@ record ShardRecord(ShardId shard, int slot, long location) {
         return new ShardRecord(entry.shard(), slot, entry.locationIn(segment).pack());
     }
 
+    int segmentKey() {
+        return RecordLocation.segmentOf(location);
+    }
+
+    long offset() {
+        return RecordLocation.unpack(location).offset();
+    }
+
     int size() {
         return RecordLocation.sizeOf(location);
     }

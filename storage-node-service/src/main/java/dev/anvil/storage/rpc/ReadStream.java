@@ -64,7 +64,7 @@ final class ReadStream implements Runnable {
     private OutgoingShardUnit unit(int stripe) {
         ReadBufferPool.PooledBuffer pooledBuffer = buffers.newBuffer();
         try (var _ = drive.budget().use(urgency)) {
-            return new OutgoingShardUnit(drive.read(shard, stripe, pooledBuffer), pooledBuffer);
+            return new OutgoingShardUnit(drive.read(shard, stripe, end, urgency, pooledBuffer), pooledBuffer);
         } catch (RuntimeException e) {
             pooledBuffer.close();
             throw e;

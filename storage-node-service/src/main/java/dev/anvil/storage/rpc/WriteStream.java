@@ -163,7 +163,10 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         try {
             switch (end) {
-                case End.None _ -> target.append(shard, requireUnit(unit));
+                case End.None _ -> {
+                    target.append(shard, requireUnit(unit));
+                    done = target.runsWritten();
+                }
                 case End.Abort _ -> target.abort(shard);
                 case End.Seal seal -> {
                     done = sealed(target, shard, unit, seal);

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
@@ -45,10 +47,22 @@ class DriveOpenerTest {
     }
 
     @Test
+    void runsAreForDisksThatMayRotate() {
+        assertThat(DriveOpener.mayRotate(new Disk("sdb", true), 6)).isTrue();
+        assertThat(DriveOpener.mayRotate(new Disk("pool tank", false), 1)).isTrue();
+        assertThat(DriveOpener.mayRotate(new Disk("nvme0n1", false), 1)).isFalse();
+        assertThat(DriveOpener.mayRotate(new Disk("vda", true), 6)).isFalse();
+    }
+
+    @Test
     void onlyAsManyDrivesWriteDirectlyAsTheAccountHasBuffersFor() throws Exception {
         MemoryAccount buffers = buffers();
         try (DriveOpener opener = new DriveOpener(
-                settings("a", "b", "c", "d"), MissingMountDetector.OF_THIS_MACHINE, buffers, Instant::now)) {
+                settings("a", "b", "c", "d"),
+                MissingMountDetector.OF_THIS_MACHINE,
+                buffers,
+                RunBuffers.NONE,
+                Instant::now)) {
             assertThat(opener.openAll().open()).hasSize(4);
             assertThat(buffers.usedBytes())
                     .isEqualTo(4 * FileSystemDriveDirectory.DIRECT_READ_BYTES
@@ -180,7 +194,8 @@ class DriveOpenerTest {
                 Files.writeString(root.resolve("mounts"), "/dev/sda1 / ext4 rw 0 0\n"));
         StorageSettings settings = settings("disk 1", "disk-2/anvil");
 
-        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers(), InstantSource.system())) {
+        try (DriveOpener opener =
+                new DriveOpener(settings, mounts, buffers(), RunBuffers.NONE, InstantSource.system())) {
             assertThatThrownBy(opener::openAll)
                     .hasMessageContainingAll("no disk is mounted at " + first, "no disk is mounted at " + second);
         }
@@ -188,7 +203,8 @@ class DriveOpenerTest {
         assertThat(second).isEmptyDirectory();
 
         Files.writeString(mounts.mounted(), entries);
-        try (DriveOpener opener = new DriveOpener(settings, mounts, buffers(), InstantSource.system())) {
+        try (DriveOpener opener =
+                new DriveOpener(settings, mounts, buffers(), RunBuffers.NONE, InstantSource.system())) {
             assertThat(opener.openAll().open()).hasSize(2);
         }
     }
@@ -320,8 +336,12 @@ class DriveOpenerTest {
             }
             return Instant.now();
         };
-        try (DriveOpener opener =
-                new DriveOpener(settings("disk-1", "disk-2"), MissingMountDetector.OF_THIS_MACHINE, buffers(), clock)) {
+        try (DriveOpener opener = new DriveOpener(
+                settings("disk-1", "disk-2"),
+                MissingMountDetector.OF_THIS_MACHINE,
+                buffers(),
+                RunBuffers.NONE,
+                clock)) {
             LocalDrives drives = opener.openAll();
             assertThat(drives.open()).hasSize(1);
             assertThat(drives.all())
@@ -334,7 +354,8 @@ class DriveOpenerTest {
     }
 
     private DriveOpener opener(String... folders) {
-        return new DriveOpener(settings(folders), MissingMountDetector.OF_THIS_MACHINE, buffers(), Instant::now);
+        return new DriveOpener(
+                settings(folders), MissingMountDetector.OF_THIS_MACHINE, buffers(), RunBuffers.NONE, Instant::now);
     }
 
     private StorageSettings settings(String... folders) {

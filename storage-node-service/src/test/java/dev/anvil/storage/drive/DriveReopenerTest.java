@@ -17,6 +17,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.SyntheticDrive;
 import dev.anvil.storage.engine.UnitData;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -78,7 +79,7 @@ class DriveReopenerTest {
                 "",
                 "");
         MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 26);
-        opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, this::clock);
+        opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, RunBuffers.NONE, this::clock);
         drives = opener.openAll();
         changes = new DriveChanges(
                 drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.of(() -> view));

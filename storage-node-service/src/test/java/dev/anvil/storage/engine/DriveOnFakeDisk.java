@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,10 +21,15 @@ final class DriveOnFakeDisk {
     private final Superblock superblock = Superblock.create(NodeId.create());
     private final DriveSettings settings;
     final FakeDisk disk = new FakeDisk(random);
-    Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
     Drive drive;
 
     DriveOnFakeDisk(DriveSettings settings) throws IOException {
+        this(settings, RunBuffers.NONE);
+    }
+
+    DriveOnFakeDisk(DriveSettings settings, RunBuffers buffers) throws IOException {
+        disk.rotate(buffers);
         this.settings = settings;
         new SuperblockStore(disk).write(superblock);
         drive = open();

@@ -7,6 +7,7 @@ import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.index.IndexStore;
@@ -46,6 +47,8 @@ final class FakeDisk implements DriveDirectory {
     private volatile int driveCount = 1;
     private final SharedFileSystemSpace space = new SharedFileSystemSpace();
     private final FakeIndex index = new FakeIndex();
+    private final DiskHead head = new DiskHead();
+    private RunBuffers runBuffers = RunBuffers.NONE;
     private double failureRate;
     private volatile Runnable afterListing = () -> {};
     private LongConsumer onRead = _ -> {};
@@ -90,6 +93,25 @@ final class FakeDisk implements DriveDirectory {
     /** The action receives the position of each read. */
     void onRead(LongConsumer action) {
         onRead = action;
+    }
+
+    /** Must be called before the drive is opened. */
+    void rotate(RunBuffers buffers) {
+        runBuffers = buffers;
+    }
+
+    DiskHead head() {
+        return head;
+    }
+
+    @Override
+    public RunBuffers runBuffers() {
+        return runBuffers;
+    }
+
+    @Override
+    public void prefetch(String name, long from, long upTo) {
+        head.read(file(name), from, upTo);
     }
 
     FakeIndex index() {
@@ -549,6 +571,7 @@ final class FakeDisk implements DriveDirectory {
                     throw new DiskFullException("the fake disk is full");
                 }
                 change(new Change(at, bytes));
+                disk.head.pass(this, at, at + bytes.length);
                 at += bytes.length;
                 disk.writtenBytes += bytes.length;
             }
@@ -565,6 +588,9 @@ final class FakeDisk implements DriveDirectory {
             disk.maybeFail("read");
             disk.onRead.accept(position);
             long end = position + buffer.remaining();
+            if (disk.isRotating()) {
+                disk.head.read(this, position, end);
+            }
             if (badSectors.stream().anyMatch(bad -> bad * SECTOR < end && (bad + 1) * SECTOR > position)) {
                 throw new IOException("Input/output error");
             }
@@ -593,6 +619,7 @@ final class FakeDisk implements DriveDirectory {
                 throw e;
             }
             changes.forEach(synced::apply);
+            disk.head.flush();
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.model.Urgency;
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
@@ -136,7 +137,7 @@ class WiperTest {
     @Test
     void readOfARecordThatIsWipedMeanwhileReportsNoDamage() {
         Shard shard = fill(20).get(5);
-        assertThatThrownBy(() -> on.drive.read(shard.id(), 0, size -> {
+        assertThatThrownBy(() -> on.drive.read(shard.id(), 0, 1, Urgency.CLIENT, size -> {
                     on.delete(List.of(shard));
                     pass();
                     return ByteBuffer.allocate(size);

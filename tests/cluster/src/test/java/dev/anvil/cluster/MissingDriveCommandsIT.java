@@ -113,7 +113,7 @@ class MissingDriveCommandsIT {
             s3.createBucket(create -> create.bucket("kept"));
             for (int i = 0; i < objects; i++) {
                 String key = "object-" + i;
-                s3.putObject(put -> put.bucket("kept").key(key), RequestBody.fromBytes(new byte[200_000]));
+                s3.putObject(put -> put.bucket("kept").key(key), RequestBody.fromBytes(new byte[300_000]));
             }
         }
     }

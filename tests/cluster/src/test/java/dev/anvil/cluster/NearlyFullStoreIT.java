@@ -50,7 +50,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 @RunsIn(Level.DRIVES)
 @SuppressWarnings("NullAway.Init") // Each test starts the store with its own disks.
 class NearlyFullStoreIT {
-    private static final int LARGE = 256 << 10;
+    private static final int LARGE = 260 << 10;
     private static final int DISK_MIB = 40;
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Map<String, String> SETTINGS = Map.of(

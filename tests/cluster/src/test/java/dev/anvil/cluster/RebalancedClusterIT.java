@@ -46,7 +46,7 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 class RebalancedClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final int DRIVE_MEGABYTES = 200;
-    private static final int OBJECT_BYTES = 128 << 10;
+    private static final int OBJECT_BYTES = 260 << 10;
     private static final Duration WINDOW = Duration.ofSeconds(4);
     private static final int WINDOWS = 5;
 

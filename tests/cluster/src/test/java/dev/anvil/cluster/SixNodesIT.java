@@ -190,7 +190,7 @@ class SixNodesIT {
 
     private static boolean canPut(ClusterNode node, String key) {
         try (S3Client s3 = node.client()) {
-            put(s3, key, RandomBytes.of(key.hashCode(), 200_000));
+            put(s3, key, RandomBytes.of(key.hashCode(), 300_000));
             return true;
         } catch (SdkException _) {
             return false;

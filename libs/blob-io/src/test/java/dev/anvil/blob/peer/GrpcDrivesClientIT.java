@@ -223,7 +223,7 @@ final class GrpcDrivesClientIT {
         nodes.put(ids.get(4), new MemoryNode(port));
         await().until(() -> {
             try {
-                BlobLayout blob = write(bytes(100_000));
+                BlobLayout blob = write(bytes(300_000));
                 io.writer().discard(blob);
                 return blob.shards().size() == 6;
             } catch (IOException e) {
@@ -273,7 +273,7 @@ final class GrpcDrivesClientIT {
             }
         }
         gate.countDown();
-        await().until(() -> write(bytes(100_000)).shards().size() == 6);
+        await().until(() -> write(bytes(300_000)).shards().size() == 6);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.anvil.postgres.server;
 
 import dev.anvil.model.EphemeralMode;
-import dev.anvil.nativecode.FileAllocator;
+import dev.anvil.nativecode.NativeFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -85,6 +85,6 @@ final class SpaceReserve {
         if (!Files.exists(file)) {
             Files.createFile(file);
         }
-        boolean _ = FileAllocator.allocate(file, size);
+        boolean _ = NativeFiles.allocate(file, size);
     }
 }

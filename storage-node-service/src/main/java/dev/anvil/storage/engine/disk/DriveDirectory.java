@@ -29,6 +29,16 @@ public interface DriveDirectory {
     /** Opens a file for reads that bypass the page cache, if the file system supports this. */
     ReadableFile openUncached(String name) throws IOException;
 
+    /** Asks the kernel to read these bytes into the page cache. Does not wait for them, and may have no effect. */
+    void prefetch(String name, long from, long upTo);
+
+    /** Returns whether seeks are so slow that it pays to gather writes and to read ahead. */
+    default boolean isRotating() {
+        return runBuffers() != RunBuffers.NONE;
+    }
+
+    RunBuffers runBuffers();
+
     /** Opens the store of a drive's index, which is empty if there is none. It need not be on the same disk. */
     IndexStore openIndex(DriveId drive) throws IOException;
 

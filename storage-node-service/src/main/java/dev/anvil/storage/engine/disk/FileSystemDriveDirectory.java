@@ -2,7 +2,7 @@ package dev.anvil.storage.engine.disk;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.EphemeralMode;
-import dev.anvil.nativecode.FileAllocator;
+import dev.anvil.nativecode.NativeFiles;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.index.RocksDbStore;
 import java.io.IOException;
@@ -43,6 +43,8 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     private volatile int driveCount;
     private final SharedFileSystemSpace space;
     private final StagingBuffers staging = new StagingBuffers();
+    private final Object prefetchLock = new Object();
+    private volatile RunBuffers runBuffers = RunBuffers.NONE;
     private volatile @Nullable FileStore fileStore;
 
     /**
@@ -103,7 +105,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
             return false;
         }
         create(name).close();
-        boolean allocated = FileAllocator.allocate(folder.resolve(name), bytes);
+        boolean allocated = NativeFiles.allocate(folder.resolve(name), bytes);
         if (!allocated) {
             delete(name);
         }
@@ -138,6 +140,24 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
         Path index = folder.resolve("index").resolve(drive.toString());
         createFolder(index);
         return new RocksDbStore(index);
+    }
+
+    @Override
+    public void prefetch(String name, long from, long upTo) {
+        // The pieces of two requests must not alternate in the queue of the disk.
+        synchronized (prefetchLock) {
+            NativeFiles.prefetch(folder.resolve(name), from, upTo);
+        }
+    }
+
+    @Override
+    public RunBuffers runBuffers() {
+        return runBuffers;
+    }
+
+    /** Call it before the drive is opened. */
+    public void setRotating(RunBuffers buffers) {
+        runBuffers = buffers;
     }
 
     private DriveFile openForWriting(String name, OpenOption... options) throws IOException {

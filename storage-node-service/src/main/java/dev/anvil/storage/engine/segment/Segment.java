@@ -32,7 +32,10 @@ public final class Segment {
          * Compaction has copied everything that is readable, and tries again only after a restart. The segment is
          * dropped once the shards with unreadable records are deleted.
          */
-        EXHAUSTED(32);
+        EXHAUSTED(32),
+
+        /** The units of shards alternate. Compaction sorts them when it has no space to free. */
+        FRAGMENTED(64);
 
         private final int bit;
 

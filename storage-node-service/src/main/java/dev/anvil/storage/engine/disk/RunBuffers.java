@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.storage.engine.disk;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The buffers in which the rotating drives of a node gather units. They are created on demand. Thread-safe. */
+public final class RunBuffers {
+    /** The size of the units of a fast upload. */
+    public static final int BYTES = 256 << 10;
+
+    /** For drives that need no runs. */
+    public static final RunBuffers NONE = new RunBuffers(0);
+
+    /** A disk writes them in a third of a second, for which a seal may have to wait. */
+    private static final int MAX_PER_DRIVE = 192;
+
+    private final long maxBytes;
+    private volatile int driveCount = 1;
+    private final Deque<ByteBuffer> free = new ArrayDeque<>();
+    private long taken;
+
+    public RunBuffers(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    public void setDriveCount(int count) {
+        driveCount = Math.max(1, count);
+    }
+
+    /** Each drive keeps to its part, so that a drive that hangs cannot take the buffers of the others. */
+    public int perDrive() {
+        return Math.clamp(maxBytes / driveCount / BYTES, 1, MAX_PER_DRIVE);
+    }
+
+    public synchronized ByteBuffer take() {
+        ByteBuffer buffer =
+                free.isEmpty() ? ByteBuffer.allocateDirect(BYTES) : free.pop().clear();
+        taken++;
+        return buffer;
+    }
+
+    public synchronized void release(ByteBuffer buffer) {
+        taken--;
+        free.push(buffer);
+    }
+
+    public synchronized long usedBytes() {
+        return taken * BYTES;
+    }
+
+    /** The next garbage collection frees them. */
+    public synchronized void dropUnused() {
+        free.clear();
+    }
+}
