@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteBatcher<Q, R> {
     static final int MAX_BATCH_SIZE = 32;
 
-    private static final Duration MAX_GATHER = Duration.ofMillis(100);
+    private static final Duration MAX_GATHER = Duration.ofMillis(200);
 
     /**
      * Another transaction holds the lock of the bucket or the key. The other writes of the batch do not wait for it.

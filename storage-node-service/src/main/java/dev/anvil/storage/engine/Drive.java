@@ -157,7 +157,9 @@ public final class Drive implements AutoCloseable {
         // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
         log.reserveNumber(Math.max(index.totals().lastSegment, wiped.segment() - 1));
         heldUntil = clock.instant().plus(HOLD_TIME);
-        commits = new GroupCommit(log, index, health, lock, settings.syncEveryBytes());
+        // A sync costs a rotating disk as much time as several megabytes.
+        long syncEveryBytes = directory.isRotating() ? 8 * settings.syncEveryBytes() : settings.syncEveryBytes();
+        commits = new GroupCommit(log, index, health, lock, syncEveryBytes);
         RecordAppender appender = new RecordAppender(log, index, commits, health, directory, settings.reserveBytes());
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
         deletion = new ShardDeleter(appender, commits, index, openShards, quarantine);
@@ -165,6 +167,7 @@ public final class Drive implements AutoCloseable {
         runs = new RunWriter(
                 directory.runBuffers(),
                 executor.newRunThread(settings.maxOpenShards()),
+                lock,
                 this::abortInLog,
                 health,
                 settings,

@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.segment.Segment;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -15,14 +16,17 @@ import java.util.Map;
  * Lets the kernel read the next units of a shard into the page cache in one access, so that concurrent readers of a
  * rotating disk do not seek for each unit (ADR 68). Thread-safe.
  *
- * <p>Like the <a href="https://docs.kernel.org/core-api/mm-api.html#readahead">read-ahead of Linux</a>, it begins with
- * a short window and recognizes a reader by its position, so a slow download need not keep a call open.
+ * <p>Like the <a href="https://docs.kernel.org/core-api/mm-api.html#readahead">read-ahead of Linux</a>, it
+ * recognizes a reader by its position, so a slow download need not keep a call open.
  */
 final class ReadAhead {
     private static final int SHORT_WINDOW = 2 << 20;
 
     /** The pages of a long window might be evicted before a slower reader arrives at them. */
     private static final long MAX_MILLIS_PER_UNIT = 1_000;
+
+    /** A disk cannot deliver more long windows in a second, so further readers begin with a short one. */
+    private static final int MAX_NEW_READERS = 12;
 
     private static final int REGION_BYTES = 4 << 20;
 
@@ -44,6 +48,8 @@ final class ReadAhead {
     private final InstantSource clock;
     private final Map<UnitPosition, Window> readers = latest(4_096);
     private final Map<SegmentRegion, Integer> shardsPerRegion = latest(64);
+    private long second;
+    private int newReaders;
 
     ReadAhead(DriveDirectory directory, SegmentTable segments, InstantSource clock) {
         this.directory = directory;
@@ -58,7 +64,7 @@ final class ReadAhead {
         }
         Window window = readers.remove(new UnitPosition(shard.id(), stripe));
         if (window == null) {
-            window = request(shard, stripe, SHORT_WINDOW, readEnd, readEnd);
+            window = request(shard, stripe, firstWindow(readEnd - stripe), readEnd, readEnd);
         } else if (stripe >= window.renewAt) {
             // A reader that has come back with another call will probably do so again.
             int limit = stripe >= window.readEnd ? shard.units() : readEnd;
@@ -70,6 +76,16 @@ final class ReadAhead {
         if (stripe + 2 < shard.units()) {
             readers.putIfAbsent(new UnitPosition(shard.id(), stripe + 1), window);
         }
+    }
+
+    private synchronized int firstWindow(int units) {
+        if (units <= SHORT_WINDOW / RunBuffers.BYTES) {
+            return SHORT_WINDOW;
+        }
+        long now = clock.instant().getEpochSecond();
+        newReaders = now == second ? newReaders + 1 : 1;
+        second = now;
+        return newReaders <= MAX_NEW_READERS ? RunWriter.RUN_BYTES : SHORT_WINDOW;
     }
 
     private Window request(IndexedShard shard, int first, int bytes, int limit, int readEnd) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -38,12 +39,15 @@ final class RunWriter {
 
     static final Duration MAX_PAUSE = Duration.ofSeconds(3);
 
+    private static final int MAX_UNITS_BETWEEN_SEALS = 128;
+
     private record BufferedUnit(ByteBuffer payload, Consumer<ByteBuffer> append) {}
 
     private static final class GatheredShard {
         private final ShardId id;
         private final List<BufferedUnit> run = new ArrayList<>();
         private Instant lastUnit = Instant.EPOCH;
+        private @Nullable CompletableFuture<Void> turnToSeal;
         private volatile @Nullable StorageFailure failure;
 
         GatheredShard(ShardId id) {
@@ -53,6 +57,7 @@ final class RunWriter {
 
     private final RunBuffers buffers;
     private final Executor thread;
+    private final ReentrantLock driveLock;
     private final Consumer<ShardId> abortInLog;
     private final DriveHealth health;
     private final DriveSettings settings;
@@ -64,17 +69,25 @@ final class RunWriter {
     /** Includes the units of runs that wait for the disk. */
     private int heldUnits;
 
+    private final AtomicInteger waitingRuns = new AtomicInteger();
+
+    /** Only the writing thread uses this field and the next one. */
+    private final List<CompletableFuture<Void>> waitingSeals = new ArrayList<>();
+
+    private int unitsSinceSeals;
     private volatile CompletableFuture<Void> lastRun = CompletableFuture.completedFuture(null);
 
     RunWriter(
             RunBuffers buffers,
             Executor thread,
+            ReentrantLock driveLock,
             Consumer<ShardId> abortInLog,
             DriveHealth health,
             DriveSettings settings,
             InstantSource clock) {
         this.buffers = buffers;
         this.thread = thread;
+        this.driveLock = driveLock;
         this.abortInLog = abortInLog;
         this.health = health;
         this.settings = settings;
@@ -123,7 +136,13 @@ final class RunWriter {
         synchronized (this) {
             GatheredShard shard = shards.remove(id);
             if (shard != null) {
-                return submit(shard, seal).thenCompose(durable -> durable);
+                shard.turnToSeal = new CompletableFuture<>();
+                CompletableFuture<Void> durable = shard.turnToSeal.thenCompose(_ -> {
+                    requireIntact(shard);
+                    return seal.get();
+                });
+                submit(shard);
+                return durable;
             }
         }
         return seal.get();
@@ -198,25 +217,37 @@ final class RunWriter {
     }
 
     private void submit(GatheredShard shard) {
-        // The shard remembers a failure.
-        var _ = submit(shard, () -> true);
-    }
-
-    private <T> CompletableFuture<T> submit(GatheredShard shard, Supplier<T> afterwards) {
         List<BufferedUnit> run = takeRun(shard);
-        CompletableFuture<T> result = CompletableFuture.supplyAsync(
+        CompletableFuture<Void> turn = shard.turnToSeal;
+        waitingRuns.incrementAndGet();
+        lastRun = CompletableFuture.runAsync(
                 () -> {
                     asOneRun(() -> run.forEach(unit -> write(shard, unit)));
                     if (shard.failure != null) {
                         // This run may have opened the shard after its sender aborted it.
                         abortInLog.accept(shard.id);
                     }
-                    requireIntact(shard);
-                    return afterwards.get();
+                    if (turn != null) {
+                        waitingSeals.add(turn);
+                    }
+                    sealIfDue(run.size());
                 },
                 thread);
-        lastRun = result.handle((_, _) -> null);
-        return result;
+    }
+
+    /** Each seal starts a sync, so seals wait for the runs behind them, up to a limit, and then share one. */
+    private void sealIfDue(int writtenUnits) {
+        unitsSinceSeals += writtenUnits + 1;
+        if (waitingRuns.decrementAndGet() == 0 || unitsSinceSeals >= MAX_UNITS_BETWEEN_SEALS) {
+            driveLock.lock();
+            try {
+                waitingSeals.forEach(turn -> turn.complete(null));
+            } finally {
+                driveLock.unlock();
+            }
+            waitingSeals.clear();
+            unitsSinceSeals = 0;
+        }
     }
 
     private void write(GatheredShard shard, BufferedUnit unit) {

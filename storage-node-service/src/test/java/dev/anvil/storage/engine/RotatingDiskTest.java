@@ -50,8 +50,11 @@ final class RotatingDiskTest {
     }
 
     @Test
-    void shardOfALargeObjectNeedsThreeSeeksAmongOtherReaders() {
-        assertThat(seeksToRead(upload(1, 64, UNIT))).isEqualTo(3);
+    void shardOfALargeObjectNeedsTwoSeeksAndThreeInACrowd() {
+        List<ShardId> shard = upload(1, 64, UNIT);
+        for (int reader = 1; reader <= 13; reader++) {
+            assertThat(seeksToRead(shard)).isEqualTo(reader <= 12 ? 2 : 3);
+        }
     }
 
     /** Encryption adds a ninth unit to a part. */
@@ -70,7 +73,7 @@ final class RotatingDiskTest {
         on.settle();
 
         assertThat(on.drive.status().garbageBytes()).isLessThan(UNIT);
-        assertThat(seeksToRead(uploaded.subList(3, 5))).isEqualTo(4);
+        assertThat(seeksToRead(uploaded.subList(3, 5))).isEqualTo(2);
     }
 
     @Test
