@@ -127,7 +127,7 @@ final class DiskComparison {
             if (includes(Rows.spinup) && !models.isEmpty()) {
                 WorkloadRunner puts = bucket("1 MiB", CLIENTS, CLIENTS, plan.duration());
                 models.forEach(model -> model.spinDown(SPIN_UP));
-                WorkloadResult result = puts.runOnce(Workload.put, CLIENTS);
+                WorkloadResult result = puts.runOnce(Workload.put, CLIENTS, CLIENTS);
                 addEvent("disks spin up for 15 s: seconds for 16 PUTs", result.seconds(), false);
                 addEvent("disks spin up for 15 s: failed requests", (double) result.failures(), false);
             }
@@ -137,14 +137,14 @@ final class DiskComparison {
         }
 
         private void measureStoredObjects() throws IOException, InterruptedException {
-            putAndGet("256 KiB", Workload.put, 800, 200);
-            putAndGet("4 MiB", Workload.put, 64, 64);
-            putAndGet("64 MiB", Workload.multipart, LARGE_READERS, LARGE_READERS);
-            WorkloadRunner large = putAndGet("64 MiB", Workload.put, LARGE_OBJECTS, LARGE_READERS);
+            putAndGet("256 KiB", Workload.put, 800, 200, CLIENTS);
+            putAndGet("4 MiB", Workload.put, 64, 64, CLIENTS);
+            putAndGet("64 MiB", Workload.multipart, LARGE_READERS, LARGE_READERS, LARGE_READERS);
+            WorkloadRunner large = putAndGet("64 MiB", Workload.put, LARGE_OBJECTS, LARGE_OBJECTS, LARGE_READERS);
             Optional<RepairableStore> repairable = launcher.repairable(name, store);
             if (includes(Rows.rebuild) && repairable.isPresent()) {
                 rebuild("rebuild", repairable.get(), DriveRebuild.Clients.NONE, Duration.ZERO);
-                getCold("64 MiB after a rebuild", large, LARGE_READERS);
+                getCold("64 MiB after a rebuild", large, LARGE_OBJECTS, LARGE_READERS);
                 WorkloadRunner puts = bucket("256 KiB", CLIENTS, UNLIMITED_KEYS, DriveRebuild.STEP);
                 rebuild(
                         "rebuild beside 16 writers",
@@ -161,31 +161,31 @@ final class DiskComparison {
                         "compaction: MB read in a minute",
                         sum(since(before), DiskModel.Counts::bytesRead) / 1e6,
                         false);
-                getCold("64 MiB after compaction", large, KEPT_LARGE_OBJECTS);
+                getCold("64 MiB after compaction", large, KEPT_LARGE_OBJECTS, KEPT_LARGE_OBJECTS);
             }
         }
 
-        private WorkloadRunner putAndGet(String size, Workload upload, int objects, int reads)
+        private WorkloadRunner putAndGet(String size, Workload upload, int objects, int reads, int readers)
                 throws IOException, InterruptedException {
             WorkloadRunner runner = bucket(size, CLIENTS, objects, plan.duration());
             String kind = size + (upload == Workload.multipart ? " in parts" : "");
-            storedBytes += measure(row("PUT " + kind, objects), () -> runner.runOnce(upload, objects))
-                    .bytes();
+            String row = "PUT " + kind + ", " + Math.min(CLIENTS, objects) + " clients";
+            storedBytes +=
+                    measure(row, () -> runner.runOnce(upload, objects, CLIENTS)).bytes();
             if (includes(Rows.read)) {
                 // Only the disks are to be cold, not the code.
-                runner.runOnce(Workload.get, reads);
-                getCold(kind, runner, reads);
+                runner.runOnce(Workload.get, reads, readers);
+                getCold(kind, runner, reads, readers);
             }
             return runner;
         }
 
-        private void getCold(String kind, WorkloadRunner runner, int reads) throws IOException, InterruptedException {
+        private void getCold(String kind, WorkloadRunner runner, int reads, int readers)
+                throws IOException, InterruptedException {
             evict();
-            measure(row("cold GET " + kind, reads), () -> runner.runOnce(Workload.get, reads));
-        }
-
-        private static String row(String request, int requests) {
-            return request + ", " + Math.min(CLIENTS, requests) + " clients";
+            measure(
+                    "cold GET " + kind + ", " + readers + " clients",
+                    () -> runner.runOnce(Workload.get, reads, readers));
         }
 
         private void rebuild(String row, RepairableStore repairable, DriveRebuild.Clients clients, Duration warmUp)

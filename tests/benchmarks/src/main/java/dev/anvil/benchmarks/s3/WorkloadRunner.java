@@ -103,7 +103,7 @@ final class WorkloadRunner {
     }
 
     /** Uploads or downloads so many objects, each once. The order is random, so that no read follows the disk. */
-    WorkloadResult runOnce(Workload workload, int objects) throws InterruptedException {
+    WorkloadResult runOnce(Workload workload, int objects, int clients) throws InterruptedException {
         List<Integer> keys = new ArrayList<>(IntStream.range(0, nextPut.accumulateAndGet(objects, Math::max))
                 .boxed()
                 .toList());
@@ -117,7 +117,7 @@ final class WorkloadRunner {
         };
         Meter meter = new Meter();
         long started = System.nanoTime();
-        loop(request, meter, started, Long.MAX_VALUE, objects, workload.name());
+        loop(request, clients, meter, started, Long.MAX_VALUE, objects, workload.name());
         return meter.result(workload, System.nanoTime() - started);
     }
 
@@ -172,7 +172,7 @@ final class WorkloadRunner {
         Meter meter = new Meter();
         long started = System.nanoTime();
         long end = once ? Long.MAX_VALUE : started + load.duration().toNanos();
-        loop(request, meter, started, end, once ? writtenKeys() : Integer.MAX_VALUE, workload.name());
+        loop(request, load.clients(), meter, started, end, once ? writtenKeys() : Integer.MAX_VALUE, workload.name());
         return meter.result(workload, System.nanoTime() - started);
     }
 
@@ -207,18 +207,18 @@ final class WorkloadRunner {
 
     private void forEachKey(Request request) throws InterruptedException, IOException {
         Meter meter = new Meter();
-        loop(request, meter, System.nanoTime(), Long.MAX_VALUE, load.keys(), "");
+        loop(request, load.clients(), meter, System.nanoTime(), Long.MAX_VALUE, load.keys(), "");
         String failure = meter.firstFailure.get();
         if (failure != null) {
             throw new IOException(failure);
         }
     }
 
-    private void loop(Request request, Meter meter, long started, long end, int limit, String name)
+    private void loop(Request request, int threads, Meter meter, long started, long end, int limit, String name)
             throws InterruptedException {
         AtomicInteger next = new AtomicInteger();
-        ExecutorService clients = Executors.newFixedThreadPool(load.clients());
-        for (int client = 0; client < load.clients(); client++) {
+        ExecutorService clients = Executors.newFixedThreadPool(threads);
+        for (int client = 0; client < threads; client++) {
             SplittableRandom random = new SplittableRandom(SEED + client);
             clients.execute(() -> {
                 for (int key = next.getAndIncrement();
