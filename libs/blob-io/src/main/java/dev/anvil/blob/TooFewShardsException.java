@@ -8,7 +8,7 @@ public final class TooFewShardsException extends RuntimeException {
     private final transient List<ShardDamage> damages;
     private final boolean lost;
 
-    TooFewShardsException(BlobLayout blob, int readable, List<ShardDamage> damages) {
+    public TooFewShardsException(BlobLayout blob, int readable, List<ShardDamage> damages) {
         super("blob " + blob.blob() + " (" + blob.scheme() + ") needs "
                 + blob.scheme().data() + " readable shards, but only " + readable + " are left; failed: " + damages);
         this.damages = List.copyOf(damages);
