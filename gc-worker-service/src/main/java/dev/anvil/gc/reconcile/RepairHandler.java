@@ -120,7 +120,7 @@ final class RepairHandler implements TaskBatchHandler {
             return new TaskOutcome.Done("the blob is not live; nothing to repair");
         }
         Duration delay = RetryDelay.FOR_DRIVES.delayFor(task, clock.instant());
-BlobFindings findings = examine(blob, lease);
+        BlobFindings findings = examine(blob, lease);
         try {
             return switch (reconciler.reconcile(blob, Goal.REPAIR, findings)) {
                 case MoveResult.Moved _ -> new TaskOutcome.Done("the lost shards are rebuilt");
@@ -130,7 +130,7 @@ BlobFindings findings = examine(blob, lease);
         } catch (TooFewShardsException e) {
             // If too many shards are lost, an operator must see the task fail.
             Set<Integer> lost = reconciler.lostSlots(blob.layout(), findings);
-return e.damages().stream().allMatch(damage -> damage.isLoss() || lost.contains(damage.slot()))
+            return e.damages().stream().allMatch(damage -> damage.isLoss() || lost.contains(damage.slot()))
                     ? new TaskOutcome.Failed(e)
                     : new TaskOutcome.Postponed(delay, String.valueOf(e.getMessage()));
         }

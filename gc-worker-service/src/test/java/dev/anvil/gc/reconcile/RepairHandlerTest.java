@@ -1,11 +1,11 @@
 package dev.anvil.gc.reconcile;
 
-import dev.anvil.blob.ShardDamage;
-import dev.anvil.blob.TooFewShardsException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.gc.LeasedTasks;
@@ -223,19 +223,22 @@ class RepairHandlerTest {
         assertThat(catalogue.broken).containsExactly(blob.shard(1).orElseThrow().shard());
     }
 
-@Test
-void unreadableBlobFailsItsTaskUnlessADriveMayReturn() throws InterruptedException {
-BlobLayout blob = catalogue.live(store());
-damaged.putAll(Map.of(0, ShardFailure.UNREACHABLE, 1, ShardFailure.CORRUPT, 2, ShardFailure.CORRUPT));
-List<ShardDamage> damages = new ArrayList<>();
-damaged.forEach((slot, failure) -> damages.add(new ShardDamage(blob.blob(), slot, blob.shard(slot).orElseThrow(), failure)));
-writes.onWrite = (_, _) -> { throw new TooFewShardsException(blob, 3, damages); };
-assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Postponed.class);
+    @Test
+    void unreadableBlobFailsItsTaskUnlessADriveMayReturn() throws InterruptedException {
+        BlobLayout blob = catalogue.live(store());
+        damaged.putAll(Map.of(0, ShardFailure.UNREACHABLE, 1, ShardFailure.CORRUPT, 2, ShardFailure.CORRUPT));
+        List<ShardDamage> damages = new ArrayList<>();
+        damaged.forEach((slot, failure) ->
+                damages.add(new ShardDamage(blob.blob(), slot, blob.shard(slot).orElseThrow(), failure)));
+        writes.onWrite = (_, _) -> {
+            throw new TooFewShardsException(blob, 3, damages);
+        };
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Postponed.class);
 
-decommissioned.add(seven.getFirst());
+        decommissioned.add(seven.getFirst());
 
-assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Failed.class);
-}
+        assertThat(repair(blob.blob())).isInstanceOf(TaskOutcome.Failed.class);
+    }
 
     @Test
     void neverDeletesAnything() throws InterruptedException {

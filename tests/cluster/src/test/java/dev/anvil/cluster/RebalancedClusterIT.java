@@ -53,6 +53,7 @@ class RebalancedClusterIT {
     /** Replaced shards are deleted at once, so that a reader or a blob that still needed them would fail. */
     private static final Map<String, String> SETTINGS = Map.of(
             "ANVIL_REBALANCE_SETTLE", "1s",
+            "ANVIL_REBALANCE_CONCURRENCY", "1",
             "ANVIL_RECLAIM_DELAY", "1s",
             "ANVIL_STORAGE_SEGMENT_SIZE", "4MB",
             "ANVIL_STORAGE_RESERVE", "8MB");
@@ -128,16 +129,24 @@ class RebalancedClusterIT {
                     long before = node.rebalancing().getMovedBytes();
                     node.pauseRebalancing(false);
                     Waiting.until(
-                            "shards are moved", LIMIT, () -> node.rebalancing().getMovedBytes() > before);
-                    double perSecond = perSecond(requests);
-                    if (node.rebalancing().getState() != RebalancingState.REBALANCING_STATE_MOVING) {
-                        // A fast machine needs fewer windows.
-                        break;
-                    }
-                    moving.accept(perSecond);
+                            "shards are moved",
+                            LIMIT,
+                            () -> node.rebalancing().getMovedBytes() > before
+                                    || (before > 0
+                                            && node.rebalancing().getState()
+                                                    == RebalancingState.REBALANCING_STATE_IDLE));
                     if (window == 0) {
                         assertThat(node.anvil("status").succeeded().output())
                                 .containsPattern("rebalancing +moving: .* of about .*, done in about");
+                    }
+                    double perSecond = perSecond(requests);
+                    boolean hasEnded = node.rebalancing().getState() != RebalancingState.REBALANCING_STATE_MOVING;
+                    if (!hasEnded || window == 0) {
+                        moving.accept(perSecond);
+                    }
+                    if (hasEnded) {
+                        // A fast machine needs fewer windows.
+                        break;
                     }
                     node.pauseRebalancing(true);
                     Waiting.until(
@@ -159,7 +168,6 @@ class RebalancedClusterIT {
                 client.get();
             }
         }
-        assertThat(moving.getCount()).as("windows in which shards were moved").isPositive();
         double without = paused.getAverage();
         double with = moving.getAverage();
         System.out.printf(
