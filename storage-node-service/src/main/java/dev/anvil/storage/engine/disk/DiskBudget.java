@@ -33,6 +33,12 @@ public final class DiskBudget {
     /** Shorter calls were probably served from memory, or together with another call. */
     private static final long MIN_ACCESS = Duration.ofMillis(5).toNanos();
 
+    /**
+     * Clients that are limited by the processors or the network use little disk time. Work that can wait therefore
+     * regards them as busy for this long after each call.
+     */
+    private static final long CLIENT_PRESENCE = Duration.ofMillis(20).toNanos();
+
     private static final int AVERAGED_CALLS = 64;
 
     private final Account clients = new Account(1, Duration.ofNanos(500_000));
@@ -42,6 +48,7 @@ public final class DiskBudget {
     private final LongSupplier nanoClock;
     private final LongConsumer sleeper;
     private long now;
+    private long clientsPresent;
     private long lastAccess;
     private long accesses;
     private long averageLatency;
@@ -172,11 +179,14 @@ public final class DiskBudget {
             for (Account account : accounts) {
                 account.spent += account.running > 0 ? step : Math.clamp(account.busyUntil - now, 0, step);
             }
+            clientsPresent +=
+                    clients.running > 0 ? step : Math.clamp(clients.busyUntil + CLIENT_PRESENCE - now, 0, step);
             now += step;
             if (now % PERIOD == 0) {
-                background.refill(clients.spent + repairs.spent);
+                background.refill(clientsPresent + repairs.spent);
                 repairs.refill(clients.spent);
                 clients.refill(0);
+                clientsPresent = 0;
             }
         }
     }

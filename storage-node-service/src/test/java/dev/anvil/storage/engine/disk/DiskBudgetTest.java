@@ -43,13 +43,27 @@ class DiskBudgetTest {
     }
 
     @Test
-    void fewFastRequestsHardlyDelayBackgroundWork() {
+    void fewFastRequestsHardlyDelayRepairs() {
         long began = now;
         for (int i = 0; i < 1_000; i++) {
             step(Urgency.CLIENT, 0);
-            step(Urgency.BACKGROUND, 20);
+            step(Urgency.REPAIR, 20);
         }
         assertThat(Duration.ofNanos(now - began)).isLessThan(Duration.ofSeconds(23));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 100", "1, 920"})
+    void backgroundWorkYieldsToClientsThatNeedNoDiskTime(int requestsPerSecond, long allowedMillis) {
+        for (int i = 0; i < requestsPerSecond; i++) {
+            step(Urgency.CLIENT, 0);
+            now += 1_000 * MILLISECOND / requestsPerSecond;
+        }
+        step(Urgency.BACKGROUND, allowedMillis - 10);
+        step(Urgency.BACKGROUND, 20);
+        assertThat(longestWait).isZero();
+        step(Urgency.BACKGROUND, 1);
+        assertThat(longestWait).isPositive();
     }
 
     @Test
