@@ -15,23 +15,49 @@ program_for() {
     esac
 }
 
-# stored_java_options COMMAND ARGUMENT...: prints the ANVIL_JAVA_OPTS of settings.env if the command starts a node.
-# An ephemeral store has no such file. It rarely runs long enough for the second compiler of the JVM to pay off.
-stored_java_options() {
-    case $1 in up | join | server | --init-cluster) ;; *) return 0 ;; esac
-    data=${ANVIL_DATA:-anvil-data} previous=
+# node_java_options COMMAND ARGUMENT...: prints the options that follow from the machine and the settings of a node.
+node_java_options() {
+    case $1 in up | join | server | --init-cluster) ;; *) echo "${ANVIL_JAVA_OPTS:-}" && return ;; esac
+    data=${ANVIL_DATA:-anvil-data} given=${ANVIL_JAVA_OPTS:-} network=${ANVIL_NETWORK:-} previous=
     for argument; do
         case "$previous $argument" in
             "--data "* | "server "[!-]*) data=$argument ;;
-            *" --ephemeral") echo -XX:TieredStopAtLevel=1 && return ;;
+            # An ephemeral store has no settings.env. It rarely runs long enough for the second compiler to pay off.
+            *" --ephemeral") data=/dev/null given=${given:--XX:TieredStopAtLevel=1} ;;
             *" --data="*) data=${argument#--data=} ;;
+            " join" | *" --network"*) network=true ;;
         esac
         previous=$argument
     done
-    # Options of the JVM can run code, so they are not taken from the folder of another user.
+    given=${given:-$(stored_setting ANVIL_JAVA_OPTS)}
+
+    # The server explains other values.
+    memory=${ANVIL_MEMORY:-$(stored_setting ANVIL_MEMORY)}
+    case $memory in
+        *[!0-9]*[MG]iB) ;;
+        [1-9]*GiB | [1-9]???*MiB) echo "-XX:MaxRAM=${memory%iB}" ;;
+    esac
+
+    # The JVM chooses G1, except on the smallest machines. The serial collector needs less processor time, so it is used
+    # where its pauses do no harm: for a small heap, and on two cores unless the node may hold a lease (ADR 73).
+    case "$given ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} " in
+        *-XX:+Use*"GC "*) ;;
+        *-Xmx???m*) echo -XX:+UseSerialGC ;;
+        *)
+            if [ "$(getconf _NPROCESSORS_ONLN)" -le 2 ] && [ -z "${network:-$(stored_setting ANVIL_NETWORK)}" ]; then
+                # The property tells supervise.sh to drop the next option when the node enters a network.
+                echo -Danvil.alone -XX:+UseSerialGC
+            fi
+            ;;
+    esac
+    echo "$given"
+}
+
+# stored_setting NAME: options of the JVM can run code, so settings are not taken from the folder of another user.
+stored_setting() {
     # shellcheck disable=SC3067  # dash, bash and BusyBox have -O.
     if [ -O "$data" ] && [ -r "$data/settings.env" ]; then
-        sed -nE 's/[[:space:]]+(#.*)?$//; s/^[[:space:]]*(export +)?ANVIL_JAVA_OPTS *=//p' "$data/settings.env" | tail -n 1 | tr -d "\"'"
+        sed -nE "s/[[:space:]]+(#.*)?\$//; s/^[[:space:]]*(export +)?$1 *= *//p" "$data/settings.env" | tail -n 1 | tr -d "\"'"
     fi
 }
 

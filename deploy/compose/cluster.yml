@@ -25,12 +25,8 @@ x-common: &common
   ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:-}
   ANVIL_LOG_FORMAT: ${ANVIL_LOG_FORMAT:-}
   ANVIL_LOG_LEVEL: ${ANVIL_LOG_LEVEL:-}
-  JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xmx384m -XX:MaxDirectMemorySize=256m}
-
-# The heap of a storage node grows with the number of segments on its drive.
-x-storage: &storage
-  <<: *common
-  JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xms64m -XX:MaxDirectMemorySize=256m}
+  # The services share one machine, so each divides only this much memory.
+  JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--XX:MaxRAM=2g}
 
 x-gateway: &gateway
   <<: *common
@@ -146,7 +142,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *storage
+      <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-1:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -158,7 +154,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *storage
+      <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-2:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -170,7 +166,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *storage
+      <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-3:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -182,7 +178,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *storage
+      <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-4:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -194,7 +190,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *storage
+      <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-5:50071
       ANVIL_STORAGE_DRIVES: /drives/1
@@ -206,7 +202,7 @@ services:
     <<: *service
     image: ${ANVIL_IMAGES:-localhost/anvil}/storage-node-service:${ANVIL_TAG:-0.1.0}
     environment:
-      <<: *storage
+      <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
       PUBLIC_GRPC_ADDR: storage-6:50071
       ANVIL_STORAGE_DRIVES: /drives/1

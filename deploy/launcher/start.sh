@@ -13,7 +13,7 @@ start_server() {
     aot=$root/standalone/target/jvm-cache/aot-$(cut -d' ' -f1 "$app/.unpacked")-$(cache_key "$app/standalone.jar")
     [ -e "$aot" ] || "$root/standalone/create-aot-cache" "$aot" "$jdk" "$app" "$benchmarks_jar" "$*" "${server_options[@]}" || true
     if [ -O "$aot" ]; then server_options+=(-XX:AOTCache="$aot/services.aot" -Xlog:aot=off); fi
-    options="${ANVIL_JAVA_OPTS:-$(stored_java_options "$@")} $(detaching_java_options "$@")"
+    options="$(node_java_options "$@") $(detaching_java_options "$@")"
     exec "$jdk/bin/java" "${server_options[@]}" $options -jar "$app/standalone.jar" "$@"
 }
 

@@ -21,10 +21,10 @@ compact:
   data: { size: 10Gi, className: "" }
   # The drives of each pod. With two, objects are stored as 4+2.
   drives: { count: 2, size: 100Gi, className: "" }
-  javaOptions: -XX:MaxRAMPercentage=30 -XX:MaxDirectMemorySize=128m
+  javaOptions: ""
   resources:
     requests: { cpu: 500m, memory: 1280Mi }
-    limits: { memory: 1280Mi }
+    limits: { memory: 2Gi }
   # Never runs two pods on one machine, whose loss would stop the store. Set false to try it on one machine.
   separateMachines: true
   nodeSelector: {}
@@ -124,7 +124,7 @@ gateway:
   # The compact mode otherwise serves it on a port of its own (docs/operations/kubernetes.md).
   adminApi: false
   drainDelay: 10s
-  javaOptions: -XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m
+  javaOptions: ""
   resources:
     requests: { cpu: 500m, memory: 1Gi }
     limits: { memory: 2Gi }
@@ -146,7 +146,7 @@ gateway:
 adminGateway:
   enabled: false
   replicas: 1
-  javaOptions: -XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=256m
+  javaOptions: ""
   resources:
     requests: { cpu: 100m, memory: 512Mi }
     limits: { memory: 1Gi }
@@ -172,7 +172,7 @@ metadata:
   replicas: 2
   poolSize: 16
   drainDelay: 5s
-  javaOptions: -XX:MaxRAMPercentage=60
+  javaOptions: ""
   resources:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 1Gi }
@@ -183,7 +183,7 @@ metadata:
 
 membership:
   replicas: 3
-  javaOptions: -XX:MaxRAMPercentage=60
+  javaOptions: ""
   storage: { size: 1Gi, className: "" }
   resources:
     requests: { cpu: 100m, memory: 256Mi }
@@ -200,7 +200,7 @@ storage:
   zones: []
   drives: { count: 1, size: 100Gi, className: "" }
   drainDelay: 5s
-  javaOptions: -XX:MaxRAMPercentage=55
+  javaOptions: ""
   # Allows an upgrade to reduce the number of nodes. Shards on removed nodes cannot be read, so drain the nodes first
   # (docs/operations/kubernetes.md) and set this for one upgrade only.
   allowScaleDown: false
@@ -220,7 +220,7 @@ gcWorker:
   replicas: 2
   concurrency: 16
   drainDelay: 0s
-  javaOptions: -XX:MaxRAMPercentage=60
+  javaOptions: ""
   resources:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 1Gi }
@@ -235,7 +235,7 @@ console:
   replicas: 2
   # The URL at which people reach S3, for the links that they share, for example https://s3.example.com.
   publicS3Endpoint: ""
-  javaOptions: -XX:MaxRAMPercentage=60 -XX:+UseSerialGC
+  javaOptions: ""
   resources:
     requests: { cpu: 50m, memory: 256Mi }
     limits: { memory: 512Mi }

@@ -82,8 +82,10 @@ capabilities:
   value: {{ .root.Values.logLevel | quote }}
 - name: ANVIL_DRAIN_DELAY
   value: {{ .drainDelay | default "0s" | quote }}
+{{- with .javaOptions }}
 - name: JDK_JAVA_OPTIONS
-  value: {{ .javaOptions | quote }}
+  value: {{ . | quote }}
+{{- end }}
 - name: POD_NAME
   valueFrom:
     fieldRef:
@@ -174,7 +176,7 @@ livenessProbe:
   httpGet: { path: /actuator/health/liveness, port: management }
   periodSeconds: 5
   timeoutSeconds: 5
-  failureThreshold: 4
+  failureThreshold: 12
 readinessProbe:
   httpGet: { path: /actuator/health/readiness, port: management }
   periodSeconds: 3

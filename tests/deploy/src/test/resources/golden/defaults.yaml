@@ -708,8 +708,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -762,7 +760,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -861,8 +859,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -891,7 +887,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -992,8 +988,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1045,7 +1039,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1146,8 +1140,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1184,7 +1176,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1380,8 +1372,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1411,7 +1401,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3

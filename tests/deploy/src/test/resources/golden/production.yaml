@@ -850,8 +850,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60 -XX:+UseSerialGC"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -886,7 +884,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1002,8 +1000,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1087,7 +1083,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1202,8 +1198,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=50 -XX:MaxDirectMemorySize=256m"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1289,7 +1283,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1401,8 +1395,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1439,7 +1431,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1550,8 +1542,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1618,7 +1608,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1878,8 +1868,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1924,7 +1912,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -2043,8 +2031,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -2082,7 +2068,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3

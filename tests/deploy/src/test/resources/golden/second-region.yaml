@@ -600,8 +600,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -666,7 +664,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -771,8 +769,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -801,7 +797,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -908,8 +904,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -968,7 +962,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1075,8 +1069,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1113,7 +1105,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1229,8 +1221,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1260,7 +1250,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3

@@ -584,8 +584,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "10s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -650,7 +648,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -755,8 +753,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -785,7 +781,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -892,8 +888,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -952,7 +946,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1059,8 +1053,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "0s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=60"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1097,7 +1089,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/readiness, port: management }
             periodSeconds: 3
@@ -1222,8 +1214,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1251,7 +1241,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3
@@ -1385,8 +1375,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1414,7 +1402,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3
@@ -1548,8 +1536,6 @@ spec:
               value: "info"
             - name: ANVIL_DRAIN_DELAY
               value: "5s"
-            - name: JDK_JAVA_OPTIONS
-              value: "-XX:MaxRAMPercentage=55"
             - name: POD_NAME
               valueFrom:
                 fieldRef:
@@ -1577,7 +1563,7 @@ spec:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 4
+            failureThreshold: 12
           readinessProbe:
             httpGet: { path: /actuator/health/rollout, port: management }
             periodSeconds: 3

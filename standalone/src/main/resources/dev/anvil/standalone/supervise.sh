@@ -44,6 +44,13 @@ while :; do
             # It restarts with other settings if this was requested.
             if is_wanted && rm "$data/anvil.restart" 2>/dev/null; then
                 last=
+                # It enters a network, so the option for a node that runs alone is dropped (run-client.sh).
+                previous=
+                for argument; do
+                    shift
+                    if [ "$previous" != -Danvil.alone ] || [ "$argument" != -XX:+UseSerialGC ]; then set -- "$@" "$argument"; fi
+                    previous=$argument
+                done
                 # If it does not start with the new settings, it is started again, by then with the earlier ones.
                 served=yes
                 continue

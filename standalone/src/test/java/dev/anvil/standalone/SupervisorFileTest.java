@@ -74,6 +74,14 @@ class SupervisorFileTest {
     }
 
     @Test
+    void instanceThatEntersANetworkGivesUpTheSerialCollector() throws Exception {
+        Process supervisor = supervise("[ -e starts ] || touch anvil.restart; echo \"$2\" >> starts");
+
+        assertThat(supervisor.waitFor()).isZero();
+        assertThat(data.resolve("starts")).hasContent("-XX:+UseSerialGC\na b\n");
+    }
+
+    @Test
     void restartsNothingAfterItsFileIsDeleted() throws Exception {
         Process supervisor = supervise("echo start >> starts; touch anvil.pid; rm anvil.supervisor; exit 3");
         assertThat(supervisor.waitFor()).isEqualTo(3);
@@ -102,7 +110,11 @@ class SupervisorFileTest {
                             data.toString(),
                             "/bin/sh",
                             "-c",
-                            instance))
+                            instance,
+                            "instance",
+                            "-Danvil.alone",
+                            "-XX:+UseSerialGC",
+                            "a b"))
                     .directory(data.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(new File(data.toFile(), "output"))

@@ -20,7 +20,7 @@ public sealed interface Md5 permits BatchedMd5, JavaMd5 {
     byte[] digest();
 
     static Md5 create() {
-        return NativeChecksums.AVAILABLE ? new BatchedMd5(MultiBufferMd5.SHARED) : new JavaMd5(jdkDigest());
+        return NativeChecksums.AVAILABLE ? new BatchedMd5(MultiBufferMd5.forNewMessage()) : new JavaMd5(jdkDigest());
     }
 
     private static MessageDigest jdkDigest() {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,12 @@ import org.jspecify.annotations.Nullable;
  * gives up the lead and then looks for threads with a due job.
  */
 final class MultiBufferMd5 {
-    static final MultiBufferMd5 SHARED = new MultiBufferMd5();
+    /** An instance computes on one core at a time, and the rest of an upload costs about three times as much. */
+    private static final List<MultiBufferMd5> INSTANCES = Stream.generate(MultiBufferMd5::new)
+            .limit(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), 4))
+            .toList();
+
+    private static final AtomicInteger MESSAGES = new AtomicInteger();
 
     private static final int LANES = 16;
     /** The SIMD code takes less than twice as long as the code for one message. */
@@ -67,6 +73,10 @@ final class MultiBufferMd5 {
             this.offset = offset;
             this.blocks = blocks;
         }
+    }
+
+    static MultiBufferMd5 forNewMessage() {
+        return INSTANCES.get(Math.floorMod(MESSAGES.getAndIncrement(), INSTANCES.size()));
     }
 
     /** Adds {@code blocks} blocks to the state and returns when they are computed. */

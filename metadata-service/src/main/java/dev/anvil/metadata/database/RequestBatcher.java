@@ -29,8 +29,10 @@ import org.jspecify.annotations.Nullable;
  * each caller repeats its query on its own, so that a query fails only for its own reason.
  */
 public final class RequestBatcher<Q, R> {
-    /** With few processors, fewer and larger statements serve more callers per second. */
-    private static final int MAX_STATEMENTS = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4);
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
+
+    /** With few processors, fewer and larger statements serve more callers per second. Each occupies at most one. */
+    private static final int MAX_STATEMENTS = Math.clamp(CORES / 4, Math.clamp(CORES, 2, 4), 8);
 
     private static final Duration STALLED_AFTER = Duration.ofMillis(500);
 

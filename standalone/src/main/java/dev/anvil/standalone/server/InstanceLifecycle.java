@@ -6,6 +6,7 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.database.InstanceDatabases;
 import dev.anvil.postgres.database.LocalCatalogue;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.memory.ElasticHeap;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.memory.SoftHeapLimit;
 import dev.anvil.runtime.setting.UnknownSetting;
@@ -78,7 +79,7 @@ public final class InstanceLifecycle {
     /** Never returns normally. A signal ends the process after all services have stopped. */
     public void run() throws IOException, InterruptedException {
         GarbageCollectionWatchdog.start();
-        SoftHeapLimit.start();
+        SoftHeapLimit.start(ElasticHeap.usualBytes());
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         List<String> warnings = printSettings();
         UpSettings settings = prepareFolder();

@@ -2,6 +2,7 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.standalone.setting.ClusterDiscoverySettings;
 import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.Secrets;
@@ -46,6 +47,13 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         properties.put(
                 "anvil.database.folder",
                 settings.folder().postgres().resolve("data").toString());
+        // The pools of several nodes add up, and the limit of another server is unknown.
+        if (settings.network().isEmpty()
+                && settings.databases().isEmpty()
+                && !settings.environment().containsKey(KnownSetting.ANVIL_DATABASE_POOLSIZE.name())) {
+            int connections = Math.clamp(Runtime.getRuntime().availableProcessors(), 16, 64);
+            properties.put("anvil.database.pool-size", String.valueOf(connections));
+        }
         putKeys(properties);
         return properties;
     }

@@ -105,7 +105,17 @@ public record UpSettings(
                 LogLevel.read(name -> environment.getOrDefault(name, "")),
                 sources);
         settings.requireReachableAddresses();
+        sources.get(KnownSetting.ANVIL_MEMORY).ifPresent(UpSettings::requireMemorySize);
         return settings;
+    }
+
+    /** The launcher applies this setting, and ignores an invalid one. */
+    private static void requireMemorySize(SettingValue memory) {
+        InvalidSettingException.throwIf(
+                !memory.value().matches("[1-9]\\d{0,4}GiB|[1-9]\\d{3,7}MiB"),
+                memory.name(),
+                memory.value(),
+                "give a whole number of GiB or MiB such as 4GiB or 1536MiB, and at least 1GiB");
     }
 
     /** Replaces {@link System#getenv()}, which lacks the values of the file. */

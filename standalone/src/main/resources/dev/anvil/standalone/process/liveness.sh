@@ -68,6 +68,15 @@ is_stopped() {
     { status=$(<"/proc/$instance/stat"); } 2>/dev/null && [[ $status == *') '[Tt]' '* ]]
 }
 
+# Succeeds if a thread computes, or waits for a processor or a disk, as in a long collection or while it is swapped in.
+is_busy() {
+    grep -qs '^State:.[RD]' "/proc/$instance"/task/*/status
+}
+
+# An endless loop looks busy too, so only this many attempts are excused. They take five minutes.
+max_excused=150
+
+excused=0
 failures=0
 pause=1
 dumped=$(du -s "$dumps" 2>/dev/null)
@@ -76,7 +85,7 @@ while :; do
     answers
     status=$?
     if [ $status -eq 0 ]; then
-        failures=0
+        excused=0 failures=0
         # The port has just accepted a connection, so this one does not take minutes.
         { keeps_answering 3<>"/dev/tcp/$host/$port"; } 2>/dev/null
         status=$?
@@ -101,9 +110,15 @@ while :; do
     # While the JVM writes a heap dump, all of its threads wait.
     before=$dumped
     dumped=$(du -s "$dumps" 2>/dev/null)
-    if [ "$dumped" != "$before" ]; then failures=0; else failures=$((failures + 1)); fi
+    if [ "$dumped" != "$before" ]; then
+        failures=0
+    elif [ "$excused" -lt $max_excused ] && is_busy; then
+        excused=$((excused + 1))
+    else
+        failures=$((failures + 1))
+    fi
     if [ "$failures" -ge "$(max_failures)" ]; then
-        echo "anvil: process $instance was ready, but has not answered $failures requests to $host:$port and $other_host:$other_port; it is killed"
+        echo "anvil: process $instance was ready, but has not answered $((excused + failures)) requests to $host:$port and $other_host:$other_port; it is killed"
         kill -9 "$instance"
         exit 0
     fi

@@ -58,7 +58,9 @@ class HangWatchdogScriptTest {
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         other = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofPlatform().daemon().start(() -> serve(server));
-        instance = new ProcessBuilder("sleep", "600").start();
+        // It computes from the first line of its input until the second.
+        instance = new ProcessBuilder("nice", "-n19", "bash", "-c", "read; until read -t 0; do :; done; exec sleep 600")
+                .start();
         HostPort address = new HostPort("127.0.0.1", server.getLocalPort());
         HostPort otherAddress = new HostPort("127.0.0.1", other.getLocalPort());
         script = new ProcessBuilder(HangWatchdogScript.command(instance.pid(), address, otherAddress, dumps, false))
@@ -162,6 +164,21 @@ class HangWatchdogScriptTest {
                         .start()
                         .waitFor())
                 .isZero();
+    }
+
+    @Test
+    void busyInstanceContinues() throws Exception {
+        awaitRequests(1);
+        instance.outputWriter().append('\n').flush();
+        response = "";
+
+        awaitRequests(MANY);
+        assertThat(instance.isAlive()).isTrue();
+
+        instance.outputWriter().append('\n').flush();
+        assertThat(instance.waitFor(KILL_LIMIT_SECONDS, TimeUnit.SECONDS))
+                .as("killed, because it neither works nor answers")
+                .isTrue();
     }
 
     @Test

@@ -213,6 +213,13 @@ class UpSettingsTest {
     }
 
     @Test
+    void memoryThatTheLauncherIgnoresIsRefused() {
+        for (String size : List.of("4g", "1.5GiB", "512MiB")) {
+            assertThatThrownBy(() -> read(Map.of("ANVIL_MEMORY", size))).hasMessageContainingAll(size, "at least 1GiB");
+        }
+    }
+
+    @Test
     void bucketsMayBePublic() {
         assertThat(read(Map.of("ANVIL_BUCKETS", "photos, website:public-read, files:public-list"))
                         .buckets())

@@ -60,7 +60,7 @@ record Upgrade(Path from, Path to) {
         }
         Path command = Files.writeString(next.resolve("anvil"), """
                 #!/bin/sh
-                exec "$JAVA_HOME/bin/java" "@${0%/*}/jvm-options" $ANVIL_JAVA_OPTS -jar "${0%/*}/standalone.jar" "$@"
+                exec "$JAVA_HOME/bin/java" "@${0%/*}/jvm-options" -XX:+UseSerialGC $ANVIL_JAVA_OPTS -jar "${0%/*}/standalone.jar" "$@"
                 """);
         Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));
         return next;

@@ -17,6 +17,10 @@ final class PrimarySettingsFile {
     private final PostgresTools tools;
     private final int port;
     private final SpaceReserve reserve;
+
+    /** Computed once, because a running server cannot resize its buffers. */
+    private final String sizes;
+
     private boolean full;
     private StandbySettings standbys;
     private String asStandby = "";
@@ -25,6 +29,7 @@ final class PrimarySettingsFile {
         this.tools = tools;
         this.port = port;
         this.reserve = reserve;
+        this.sizes = ServerSizing.settingsFor(tools.folder());
         this.full = full;
         this.standbys = standbys;
     }
@@ -63,7 +68,7 @@ final class PrimarySettingsFile {
             # Metadata services refuse additions while this is on.
             anvil.disk_full = %s
             %s""".formatted(
-                        EmbeddedPostgres.COMMON_SETTINGS + (EphemeralMode.isEnabled() ? NO_SYNCS : ""),
+                        EmbeddedPostgres.COMMON_SETTINGS + sizes + (EphemeralMode.isEnabled() ? NO_SYNCS : ""),
                         port,
                         standbys.synchronousNames(),
                         Math.clamp(quarterOfFreeMegabytes, MIN_KEPT_LOG_MEGABYTES, MAX_KEPT_LOG_MEGABYTES),

@@ -38,10 +38,10 @@ public final class ElasticHeap {
     /** A smaller growth since the last shrinking is not worth a pause. */
     private static final long MIN_GAIN_BYTES = 32 << 20;
 
-    /** The pause grows with the content of the heap, which the segments of many drives can make large. */
-    private static final long MAX_COLLECTED_BYTES = 512 << 20;
+    /** The size for an ordinary load. Beyond it, the collector enlarges the heap as needed. */
+    private static final long USUAL_BYTES = 512 << 20;
 
-    /** Those of the serial collector, and of G1, which the JVM chooses in most containers. */
+    /** Those of the serial collector and of G1. */
     private static final Set<String> YOUNG_COLLECTORS = Set.of("Copy", "G1 Young Generation");
 
     private static final int IDLE_FREE_PERCENT = 10;
@@ -70,6 +70,10 @@ public final class ElasticHeap {
             .filter(pool -> pool.getName().endsWith(" Gen"))
             .findFirst()
             .orElseThrow();
+
+    /** The pause grows with the content of the heap, which the segments of many drives can make large. */
+    private final long maxCollectedBytes = MachineBudget.ofThisProcess().heapBytes();
+
     private final long busyOldBytes = usualBytes() / 2;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final GarbageCollectorMXBean young;
@@ -123,7 +127,7 @@ public final class ElasticHeap {
     }
 
     private void shrink() {
-        if (oldGeneration.getUsage().getUsed() <= MAX_COLLECTED_BYTES && mayPause.getAsBoolean()) {
+        if (oldGeneration.getUsage().getUsed() <= maxCollectedBytes && mayPause.getAsBoolean()) {
             emptyPools.run();
             resize(IDLE_FREE_PERCENT, IDLE_FREE_PERCENT);
             smallestFootprint = footprint();
@@ -163,7 +167,7 @@ public final class ElasticHeap {
                 + buffers.stream().mapToLong(BufferPoolMXBean::getMemoryUsed).sum();
     }
 
-    private static long usualBytes() {
-        return Math.min(JvmMemory.heapBytes(), MAX_COLLECTED_BYTES);
+    public static long usualBytes() {
+        return Math.min(JvmMemory.maxHeapBytes(), USUAL_BYTES);
     }
 }

@@ -70,7 +70,8 @@ public final class MemoryBudget {
 
     /** @param processHeapBytes how much of the heap the process uses without clients */
     public static MemoryBudget ofThisProcess(long processHeapBytes) {
-        return new MemoryBudget(JvmMemory.heapBytes(), JvmMemory.directBytes(), processHeapBytes);
+        MachineBudget machine = MachineBudget.ofThisProcess();
+        return new MemoryBudget(machine.heapBytes(), machine.directBytes(), processHeapBytes);
     }
 
     /** Returns the budget of another service in this process. It has its own accounts in the same memory. */

@@ -6,7 +6,7 @@ import java.lang.management.MemoryPoolMXBean;
 import javax.management.NotificationEmitter;
 
 /**
- * Lets the heap grow beyond its usual size only for live objects, such as the lists of segments (ADR 41). The serial
+ * Lets the heap grow beyond its usual size only for live objects, such as those of many requests (ADR 41). The serial
  * collector has no option for this: it fills the whole heap with garbage before its first full collection.
  */
 public final class SoftHeapLimit {
@@ -18,12 +18,12 @@ public final class SoftHeapLimit {
         this.usualBytes = usualBytes;
     }
 
-    /** Does nothing if the heap has a fixed size or another collector. */
-    public static void start() {
+    /** Does nothing if the heap cannot exceed its usual size, or has another collector. */
+    public static void start(long usualHeapBytes) {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-            if (pool.getName().equals("Tenured Gen") && JvmMemory.heapBytes() < JvmMemory.maxHeapBytes()) {
+            if (pool.getName().equals("Tenured Gen") && usualHeapBytes < JvmMemory.maxHeapBytes()) {
                 // The old generation has two thirds of a heap, and is collected shortly before it is full.
-                new SoftHeapLimit(pool, JvmMemory.heapBytes() * 3 / 5).checkAfterEachCollection();
+                new SoftHeapLimit(pool, usualHeapBytes * 3 / 5).checkAfterEachCollection();
             }
         }
     }

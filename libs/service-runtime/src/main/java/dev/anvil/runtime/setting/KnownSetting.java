@@ -84,7 +84,9 @@ public enum KnownSetting {
     ANVIL_EXTERNAL_DATABASES(DATABASES, "U", LOCAL, "", """
             Anvil sets it when the databases are on another server, so that the node does not start with empty
             ones if their URLs are lost"""),
-    ANVIL_DATABASE_POOLSIZE(DATABASES, "M U", LOCAL, "`16`", "Connections to each database, 2 to 256"),
+    ANVIL_DATABASE_POOLSIZE(DATABASES, "M U", LOCAL, "`16`", """
+            Connections to each database, 2 to 256. A single node with the included PostgreSQL and more than 16 cores
+            has one for each core, up to 64"""),
     ANVIL_DATABASE_HEALTHCHECKTIMEOUT(DATABASES, "M U", LOCAL, "`3s`", """
             If `select 1` takes longer, requests are refused with 503 without a query"""),
 
@@ -433,10 +435,11 @@ public enum KnownSetting {
             The URL of a collector for [traces](monitoring.md#traces) (OTLP over HTTP). If empty, there are none"""),
     ANVIL_TRACING_SAMPLE(LOGS, "all", SHARED, "`0.01`", "The fraction of requests that are traced"),
 
+    ANVIL_MEMORY(JVM, "U", LOCAL, "that of the machine or container", """
+            The [memory that Anvil divides](#memory) among requests, indexes and PostgreSQL, such as `4GiB` or
+            `1536MiB`. The minimum is `1GiB`"""),
     ANVIL_JAVA_OPTS(JVM, "U", LOCAL, "", """
-            Options of the JVM. They take precedence over the defaults `-XX:MaxRAMPercentage=50
-            -XX:MaxDirectMemorySize=512m -XX:+UseSerialGC`, and on Linux `-XX:+UseTransparentHugePages`.
-            A container has only the last of these"""),
+            Options of the JVM. They take precedence over the sizes and the garbage collector that Anvil chooses"""),
     ANVIL_CONSOLE_JAVA_OPTS(JVM, "U", LOCAL, "", """
             Options of the console's JVM. They take precedence over the defaults `-Xmx128m
             -XX:MaxDirectMemorySize=32m -XX:+UseSerialGC`"""),

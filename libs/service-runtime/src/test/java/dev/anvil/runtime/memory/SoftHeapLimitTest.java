@@ -13,15 +13,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @RunsIn(Level.CI)
 class SoftHeapLimitTest {
     @ParameterizedTest
-    @CsvSource({"-XX:MaxRAM=4g, 100, 32", "-Xmx256m, 0, 256"})
+    @CsvSource({"-XX:MaxRAM=8g, 100, 1088", "-Xmx256m, 0, 256"})
     void heapGrowsBeyondThePartOfClientsUnlessItsSizeIsGiven(
-            String option, String liveMib, int usualMib, @TempDir Path folder) throws Exception {
+            String option, String liveMib, int requestMib, @TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-XX:+UseSerialGC",
                         "-Xms16m",
-                        "-Danvil.usual-heap-mib=32",
+                        "-XX:ActiveProcessorCount=2",
                         option,
                         "-cp",
                         System.getProperty("java.class.path"),
@@ -35,6 +35,6 @@ class SoftHeapLimitTest {
         } finally {
             process.destroyForcibly();
         }
-        assertThat(output).content().contains("usual heap: " + usualMib + " MiB");
+        assertThat(output).content().contains("heap for requests: " + requestMib + " MiB");
     }
 }
