@@ -130,7 +130,7 @@ final class Compaction {
             return segments.highest(tolerance.deadRatio(), eligible, MAX_CANDIDATES).stream()
                     .filter(tolerance::hasRoomFor)
                     .findFirst()
-                    .or(() -> segments.firstFragmented(eligible).filter(tolerance::hasRoomFor));
+                    .or(() -> segments.firstFragmented(eligible).filter(tolerance::hasAmpleRoomFor));
         });
     }
 

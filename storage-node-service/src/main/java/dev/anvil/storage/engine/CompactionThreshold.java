@@ -36,11 +36,16 @@ final class CompactionThreshold {
      * @param availableBytes bytes available for copies until the original segments are deleted
      * @param inActiveSegment the dead bytes from which the active segment is completed early, in order to compact it
      */
-    record ToleratedDeadSpace(double deadRatio, long availableBytes, long inActiveSegment) {
+    record ToleratedDeadSpace(double deadRatio, long availableBytes, long freeBytes, long inActiveSegment) {
         boolean isExceededByActive(Segment active) {
             return active.deadRatio() * active.indexedEnd() > inActiveSegment
                     && active.deadRatio() >= deadRatio
                     && hasRoomFor(active);
+        }
+
+        /** Copies that free nothing must not take the last space from clients, even for a moment. */
+        boolean hasAmpleRoomFor(Segment segment) {
+            return segment.liveBytes() <= freeBytes / 4;
         }
 
         boolean hasRoomFor(Segment segment) {
@@ -56,6 +61,7 @@ final class CompactionThreshold {
         return new ToleratedDeadSpace(
                 min + (maxDeadRatio - min) * Math.min(1, free / AMPLE_FREE_SHARE),
                 SharedFileSystemSpace.availableForCompaction(directory, reserveBytes),
+                freeBytes,
                 Math.max(segmentBytes / MIN_GAIN_DIVISOR, freeBytes));
     }
 }

@@ -8,6 +8,9 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.disk.RunBuffers;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordType;
+import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -82,6 +85,9 @@ final class RotatingDiskTest {
         assertThat(seeksToRead(uploaded)).isEqualTo(400);
         on.drive.checkpoint();
         on.restart();
+        on.disk.capacity(DriveSettings.DEFAULTS.reserveBytes() + 2 * on.disk.segmentBytes());
+        assertThat(on.drive.maintain()).as("a nearly full drive sorts").isFalse();
+        on.disk.capacity(1L << 40);
         head.reset();
 
         assertThat(on.drive.maintain()).isTrue();
@@ -194,6 +200,26 @@ final class RotatingDiskTest {
         answer.complete(null);
 
         assertThat(seeksToRead(uploaded.join())).isLessThanOrEqualTo(2 * 40 / UNITS_PER_SEEK);
+    }
+
+    @Test
+    void sealWaitsForTheRunsBehindItAndSharesTheirFlush() {
+        on.sealed(100);
+        CompletableFuture<Void> answer = new CompletableFuture<>();
+        List<ShardId> ids = Stream.generate(shards::id).limit(4).toList();
+        ids.forEach(shard -> on.drive.append(shard, unit(shard, 0, UNIT)));
+        on.disk.afterWrite(answer::join);
+        List<CompletableFuture<Void>> seals =
+                ids.stream().map(shard -> on.drive.seal(shard, 1, UNIT)).toList();
+        answer.complete(null);
+        commit(seals);
+
+        byte[] log = on.disk.content(Segment.nameOf(1));
+        int firstSeal = (int) on.drive.status().usedBytes() - ids.size() * RecordHeader.SIZE;
+        assertThat(RecordHeader.decode(
+                        ByteBuffer.wrap(log).position(firstSeal), RecordHeader.saltOf(ByteBuffer.wrap(log)), firstSeal))
+                .as("the seals are the last records")
+                .isEqualTo(RecordHeader.of(RecordType.SEAL, ids.getFirst(), 1).withTotal(UNIT));
     }
 
     private void pause() {
