@@ -75,3 +75,7 @@ begin
         retention_mode = excluded.retention_mode, retain_until = excluded.retain_until,
         retention_changed = excluded.retention_changed;
 end $$;
+
+-- No object has changed since this time. Work that only follows such changes can rest, and let the disks sleep.
+create or replace function last_change_of_objects() returns timestamptz language sql stable
+as $$ select case when exists (select from usage_delta) then now() else changed end from catalogue where only_row $$;

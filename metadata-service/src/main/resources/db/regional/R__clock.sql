@@ -45,7 +45,10 @@ begin
         where unreliable_times_of(id) <> (select unreliable_times from bucket where bucket_id = id)));
     delete from clock_reading where at > now() and is_in_future(at);
     delete from clock_reading where at <= (select at from clock_reading order by at desc offset kept_readings limit 1);
-    insert into clock_reading values (now()) on conflict do nothing;
+    -- One reading after the last change is enough, because all later times have the same state.
+    insert into clock_reading select now()
+    where not exists (select from clock_reading where at > (select last_change_of_objects()))
+    on conflict do nothing;
 end $$;
 
 -- Returns the time, unless it is unreliable. The time that undoes a restore or a merge is a cut, and so always exact.

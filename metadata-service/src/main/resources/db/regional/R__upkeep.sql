@@ -64,6 +64,9 @@ begin
             removed = e.removed + excluded.removed
     )
     select count(*) into folded from taken;
+    if folded > 0 then
+        update catalogue set changed = clock_timestamp() where only_row;
+    end if;
     return folded;
 end $$;
 
@@ -107,6 +110,13 @@ begin
     return forgotten;
 end $$;
 
--- Drives remember the highest epoch that they have seen. A lower one reveals a restored catalogue.
-create or replace function advance_epoch() returns bigint language sql
-as $$ update catalogue set epoch = epoch + 1 returning epoch $$;
+-- Drives remember the highest epoch that they have seen. A lower one reveals a restored catalogue. The epoch counts the
+-- rounds of the upkeep, but is written only if another transaction has followed its last change. It then catches up
+-- with the p_rounds since the caller wrote p_known, unless the catalogue has been restored to an earlier state.
+create or replace function advance_epoch(p_known bigint, p_rounds bigint) returns setof bigint language sql as $$
+    update catalogue set
+        epoch = epoch + case when epoch >= p_known then p_rounds else 1 end,
+        advanced_by = pg_current_xact_id()::text::bigint
+    where p_known = 0 or pg_snapshot_xmax(pg_current_snapshot())::text::bigint <> advanced_by + 1
+    returning epoch
+$$;

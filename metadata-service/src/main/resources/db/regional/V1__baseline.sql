@@ -22,6 +22,10 @@ create table catalogue (
     only_row boolean primary key default true check (only_row),
     catalogue_id uuid not null default gen_random_uuid(),
     epoch bigint not null default 1,
+    -- The id of the transaction that has last advanced the epoch.
+    advanced_by bigint not null default 0,
+    -- When changes of objects were last added to the usage.
+    changed timestamptz not null default now(),
     -- Set while sweeps and reclaims are halted. The epoch advances meanwhile and may reach what the drives remember, so
     -- the halt is a state of its own.
     seen_epoch bigint,

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Reports the traffic of this gateway every ten seconds, for the charts of the administration API. While the catalogue
- * is unavailable, the samples of the last hour are kept in memory.
+ * is unavailable, the samples of the last hour are kept in memory. So are those that repeat a sample without traffic,
+ * because each report is a commit that reaches the disks of the standbys.
  */
 @Component
 final class TrafficReporter {
@@ -41,6 +43,9 @@ final class TrafficReporter {
     private final InstantSource clock;
     private final Deque<TrafficSample> unsent = new ArrayDeque<>();
     private TrafficSample previous;
+
+    /** The last sample without its times, if it was sent and had no traffic. */
+    private Optional<TrafficSample> sentIdle = Optional.empty();
 
     TrafficReporter(Channel metadata, TrafficReader reader, Supplier<ClusterView> cluster, InstantSource clock) {
         this.catalogue = RecentTrafficGrpc.newBlockingStub(metadata);
@@ -64,20 +69,31 @@ final class TrafficReporter {
                 .setCapacityBytes(
                         drives.stream().mapToLong(DriveView::capacityBytes).sum())
                 .build());
+        boolean unchanged = withoutTimes(now).equals(withoutTimes(previous));
+        Optional<TrafficSample> idle = unchanged ? Optional.of(withoutTimes(unsent.getLast())) : Optional.empty();
         previous = now;
         if (unsent.size() > MAX_UNSENT) {
             unsent.removeFirst();
         }
+        if (unchanged && idle.equals(sentIdle)) {
+            return;
+        }
+        sentIdle = Optional.empty();
         try {
             ReportTrafficResponse _ = catalogue.reportTraffic(ReportTrafficRequest.newBuilder()
                     .setGatewayId(UuidBytes.of(gatewayId.value()))
                     .addAllSamples(unsent)
                     .build());
             unsent.clear();
+            sentIdle = idle;
         } catch (StatusRuntimeException e) {
             BackgroundTask.noteFailure(e);
             LOG.debug("Cannot report the traffic; will be retried with the next sample: {}", e.getMessage());
         }
+    }
+
+    private static TrafficSample withoutTimes(TrafficSample sample) {
+        return sample.toBuilder().clearStartMillis().clearMaxMillis().build();
     }
 
     /** All gateways take their samples at the same times, so that the samples can be added. */

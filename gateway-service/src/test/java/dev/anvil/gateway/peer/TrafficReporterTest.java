@@ -76,6 +76,18 @@ final class TrafficReporterTest {
     }
 
     @Test
+    void furtherSamplesWithoutTrafficWaitForTheNextRequest() {
+        for (int i = 0; i < 5; i++) {
+            tenSecondsLater();
+        }
+        assertThat(received).hasSize(1);
+
+        request("GetObject", 200, 3);
+        tenSecondsLater();
+        assertThat(received).hasSize(6);
+    }
+
+    @Test
     void browsingCountsNeitherAsWritesNorAsErrors() {
         request("DescribeBucket", 200, 3);
         request("GetBucketCors", 404, 3);

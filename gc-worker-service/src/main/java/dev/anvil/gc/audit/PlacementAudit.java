@@ -14,12 +14,14 @@ import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
 import dev.anvil.metadata.v1.RequestAuditRequest;
 import dev.anvil.metadata.v1.TakeAuditRangeRequest;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.DailyWindow;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
 import io.grpc.Channel;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,7 @@ final class PlacementAudit implements BackgroundTask.Work {
     private final Supplier<ClusterView> views;
     private final NodeId self;
     private final PlacementAuditSettings settings;
+    private final InstantSource clock;
     private final Set<DriveId> incompleteDrives = new HashSet<>();
     private Set<DriveId> knownDrives = Set.of();
     private Optional<Progress> remaining = Optional.empty();
@@ -66,7 +69,8 @@ final class PlacementAudit implements BackgroundTask.Work {
             ShardInspector inspector,
             Supplier<ClusterView> views,
             NodeId self,
-            PlacementAuditSettings settings) {
+            PlacementAuditSettings settings,
+            InstantSource clock) {
         this.census = CensusCatalogueGrpc.newBlockingStub(metadata);
         this.catalogue = catalogue;
         this.placements = placements;
@@ -74,6 +78,7 @@ final class PlacementAudit implements BackgroundTask.Work {
         this.views = views;
         this.self = self;
         this.settings = settings;
+        this.clock = clock;
     }
 
     @Override
@@ -89,7 +94,8 @@ final class PlacementAudit implements BackgroundTask.Work {
             if (!every.isZero() && !knownDrives.containsAll(readable)) {
                 var _ = callOnce(() -> census.requestAudit(RequestAuditRequest.getDefaultInstance()));
             }
-            remaining = remaining.or(() -> takeRange(every.isZero() ? NEVER : every));
+            remaining = remaining.or(
+                    () -> takeRange(every.isZero() ? NEVER : DailyWindow.LOCAL.maxAge(clock.instant(), every)));
         }
         knownDrives = readable;
         if (remaining.isEmpty()) {

@@ -49,10 +49,11 @@ class PlacementAuditConfiguration {
             ShardInspector inspector,
             MembershipLink membership,
             NodeId workerId,
-            PlacementAuditSettings settings) {
+            PlacementAuditSettings settings,
+            InstantSource clock) {
         return new BackgroundTask(
                 "placement-audit",
                 new PlacementAudit(
-                        metadata, catalogue, placements, inspector, membership::current, workerId, settings));
+                        metadata, catalogue, placements, inspector, membership::current, workerId, settings, clock));
     }
 }

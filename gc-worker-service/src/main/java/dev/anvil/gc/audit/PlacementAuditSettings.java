@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.bind.Name;
  */
 @ConfigurationProperties("anvil")
 public record PlacementAuditSettings(
-        @Name("audit.every") @DefaultValue("1h") Duration every,
+        @Name("audit.every") @DefaultValue("24h") Duration every,
         @Name("audit.page") @DefaultValue("1000") int page,
         @Name("audit.ask-every") @DefaultValue("10s") Duration askEvery,
         @Name("drive-absence") @DefaultValue("30m") Duration absence) {
@@ -25,7 +25,7 @@ public record PlacementAuditSettings(
 
     public PlacementAuditSettings {
         throwIf(page < 1 || page > MAX_PAGE, "anvil.audit.page", page, "choose 1 to " + MAX_PAGE);
-        throwIf(every.isNegative(), "ANVIL_AUDIT_EVERY", every, "give a duration such as 1h");
+        throwIf(every.isNegative(), "ANVIL_AUDIT_EVERY", every, "give a duration such as 24h");
         throwIf(askEvery.isNegative(), "ANVIL_AUDIT_ASK_EVERY", askEvery, "give a duration such as 10s");
         throwIf(absence.isNegative(), "ANVIL_DRIVE_ABSENCE", absence, "give a duration such as 30m");
     }

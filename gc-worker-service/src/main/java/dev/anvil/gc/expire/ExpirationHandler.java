@@ -13,6 +13,7 @@ import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.DailyWindow;
 import dev.anvil.model.task.TaskType;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ final class ExpirationHandler implements TaskHandler {
         // A bucket without rules keeps its task, because rules that are added at this moment depend on it.
         Optional<LifecycleRules> rules = found.get().rules();
         if (rules.isEmpty()) {
-            return new TaskOutcome.Postponed(settings.every(), "the bucket has no lifecycle rules any more");
+            return new TaskOutcome.Postponed(untilNextScan(), "the bucket has no lifecycle rules any more");
         }
         BucketId bucket = found.get().id();
         // A scan may take hours. If a rule is removed in the meantime, the remaining objects must be kept.
@@ -63,8 +64,13 @@ final class ExpirationHandler implements TaskHandler {
             return new TaskOutcome.Postponed(Duration.ZERO, "the lifecycle rules were changed; starting again");
         }
         return new TaskOutcome.Postponed(
-                settings.every(),
+                untilNextScan(),
                 "the last run deleted " + deleted + " versions and " + aborted + " incomplete uploads");
+    }
+
+    private Duration untilNextScan() {
+        Instant now = clock.instant();
+        return Duration.between(now, DailyWindow.LOCAL.next(now, settings.every()));
     }
 
     /** A wrong clock could delete data too early, so the earlier of the worker's and the queue's time counts. */

@@ -16,11 +16,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("anvil.lifecycle")
 record ExpirationSettings(
-        @DefaultValue("6h") Duration every,
+        @DefaultValue("24h") Duration every,
         @DefaultValue("100ms") Duration pause,
         @DefaultValue("24h") Duration day) {
     ExpirationSettings {
-        throwIf(!every.isPositive(), "ANVIL_LIFECYCLE_EVERY", every, "give a positive duration such as 6h");
+        throwIf(!every.isPositive(), "ANVIL_LIFECYCLE_EVERY", every, "give a positive duration such as 24h");
         throwIf(pause.isNegative(), "anvil.lifecycle.pause", pause, "give a duration such as 100ms");
         throwIf(!day.isPositive(), "ANVIL_LIFECYCLE_DAY", day, "give a positive duration such as 24h");
     }

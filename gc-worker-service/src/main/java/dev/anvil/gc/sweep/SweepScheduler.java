@@ -1,6 +1,7 @@
 package dev.anvil.gc.sweep;
 
 import dev.anvil.gc.lease.LeaseLostException;
+import dev.anvil.model.DailyWindow;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sweeps the drives of this worker periodically, one after the other. The start is random, so that the workers of a
- * cluster that starts do not sweep at the same time.
+ * Sweeps the drives of this worker one after the other, beginning in the daily window. The first sweep after a start is
+ * at a random time instead, because a machine may be switched off during each window.
  */
 final class SweepScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(SweepScheduler.class);
@@ -28,7 +29,7 @@ final class SweepScheduler {
     private final Supplier<Set<DriveId>> ownDrives;
     private final Duration every;
     private final InstantSource clock;
-    private final RandomGenerator random;
+    private final Duration firstDelay;
     private final Map<DriveId, Instant> due = new HashMap<>();
     private final Set<DriveId> failed = new HashSet<>();
 
@@ -45,7 +46,7 @@ final class SweepScheduler {
         this.ownDrives = ownDrives;
         this.every = every;
         this.clock = clock;
-        this.random = random;
+        this.firstDelay = Duration.ofMillis(random.nextLong(every.toMillis() + 1));
     }
 
     /** Returns the pause between two calls of {@link #sweepDueDrives}. */
@@ -62,11 +63,11 @@ final class SweepScheduler {
         failed.retainAll(drives);
         for (DriveId drive : drives) {
             Instant now = clock.instant();
-            Instant nextSweep = due.computeIfAbsent(drive, _ -> now.plusMillis(random.nextLong(every.toMillis() + 1)));
+            Instant nextSweep = due.computeIfAbsent(drive, _ -> now.plus(firstDelay));
             if (nextSweep.isAfter(now)) {
                 continue;
             }
-            due.put(drive, now.plus(every));
+            due.put(drive, DailyWindow.LOCAL.next(now, every));
             sweepDrive(drive);
         }
         repeatedFailures.keySet().retainAll(failed);

@@ -23,6 +23,7 @@ import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -129,7 +130,8 @@ class PlacementAuditTest {
                 peers,
                 () -> ClusterView.of(1, false, List.of(node())),
                 NodeId.create(),
-                new PlacementAuditSettings(every, 3, Duration.ZERO, Duration.ZERO));
+                new PlacementAuditSettings(every, 3, Duration.ZERO, Duration.ZERO),
+                InstantSource.system());
     }
 
     private final class Peers implements ShardInspector, ShardPlacementClient {

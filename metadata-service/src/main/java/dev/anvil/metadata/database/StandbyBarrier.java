@@ -27,6 +27,7 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
  * <p>The barrier is a commit without an effect. Standbys receive the log in order, so its confirmation includes all
  * earlier commits. Every new connection passes it, which covers restarts and failovers. After a cancelled wait or a
  * lost session, it must be passed again before any connection is used. Without synchronous standbys it writes nothing.
+ * Nor does it if those of the included server have confirmed its whole log, so a new connection does not wake them.
  */
 final class StandbyBarrier {
     /** The state {@code transaction_resolution_unknown}, which counts as a failure of the connection. */
@@ -46,10 +47,17 @@ final class StandbyBarrier {
      * so that repeated attempts do not use up the connections of the server.
      */
     private static final String BARRIER = """
-            do $$ begin
+            do $$
+            declare
+                names constant text := current_setting('synchronous_standby_names');
+                included_quorum constant integer := case when current_setting('anvil.location', true) <> ''
+                    then substring(names from '^ANY ([0-9]+) ')::integer end;
+            begin
                 if pg_is_in_recovery() then
                     raise read_only_sql_transaction using message = 'the server is a standby';
-                elsif current_setting('synchronous_standby_names') <> '' then
+                elsif names <> '' and (included_quorum <= (
+                        select count(*) from pg_stat_replication
+                        where sync_state = 'quorum' and flush_lsn >= pg_current_wal_flush_lsn())) is not true then
                     set local lock_timeout = '2s';
                     perform pg_advisory_xact_lock(hashtext('anvil_standby_barrier'));
                     perform pg_logical_emit_message(true, 'anvil', ''::text);

@@ -1,6 +1,7 @@
 package dev.anvil.metadata.history;
 
 import dev.anvil.metadata.bucket.HistorySettings;
+import dev.anvil.metadata.database.CatalogueActivity;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
@@ -24,10 +25,16 @@ class HistoryConfiguration {
 
     @Bean
     BackgroundTask expiryOfHistory(
-            HistoryExpiry expiry, HistoryEviction eviction, DatabaseSpaceGuard space, HistorySettings settings) {
+            HistoryExpiry expiry,
+            HistoryEviction eviction,
+            DatabaseSpaceGuard space,
+            CatalogueActivity activity,
+            HistorySettings settings) {
         return whileWorkRemains("history-expiry", settings, () -> {
             if (space.isFull()) {
                 eviction.makeRoomForDeletions();
+            } else if (activity.isIdle()) {
+                return false;
             }
             boolean more = expiry.deleteDiscardedRows();
             return expiry.expire() || more;

@@ -112,11 +112,15 @@ public final class AccessKeyStore {
                 .list();
     }
 
-    /** Records that an access key is in use, at most once an hour. */
+    /**
+     * Records that an access key is in use, at most once an hour. The request does not wait for the standbys, whose disks
+     * may be asleep, so this must not be a part of a transaction.
+     */
     public void markUsed(ClientId id) {
         jdbc.sql("""
                         update access_key set last_used = date_trunc('hour', now())
-                        where access_key_id = ? and last_used is distinct from date_trunc('hour', now())""").param(id.value()).update();
+                        where access_key_id = ? and last_used is distinct from date_trunc('hour', now())
+                            and set_config('synchronous_commit', 'local', true) = 'local'""").param(id.value()).update();
     }
 
     /** Returns the number of secrets per encryption key. */

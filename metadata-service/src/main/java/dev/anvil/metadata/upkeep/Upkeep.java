@@ -33,6 +33,8 @@ public final class Upkeep {
     private final Optional<ReportedUsageRows> reported;
     private final Duration commitRetention;
     private final OverdueReclaimScheduler overdueReclaims;
+    private long writtenEpoch;
+    private long roundsSinceEpoch;
 
     public Upkeep(
             RegionalDatabase database,
@@ -59,8 +61,8 @@ public final class Upkeep {
                 () -> repeat("forget_refusals"),
                 () -> repeat("release_kept_blobs"),
                 overdueReclaims::scheduleReclaims,
-                this::advanceEpoch,
-                () -> reported.ifPresent(rows -> rows.report(usage)));
+                () -> reported.ifPresent(rows -> rows.report(usage)),
+                this::advanceEpoch);
         RuntimeException failure = null;
         for (Runnable step : steps) {
             try {
@@ -120,8 +122,15 @@ public final class Upkeep {
         }
     }
 
-    private void advanceEpoch() {
-        long _ = database.value(Long.class, "select advance_epoch()");
+    /** The only step that is needed while the catalogue is idle. It writes nothing then. */
+    void advanceEpoch() {
+        roundsSinceEpoch++;
+        List<Long> written =
+                database.list((row, _) -> row.getLong(1), "select advance_epoch(?, ?)", writtenEpoch, roundsSinceEpoch);
+        if (!written.isEmpty()) {
+            writtenEpoch = written.getFirst();
+            roundsSinceEpoch = 0;
+        }
     }
 
     /** Calls a function that deletes old rows in batches and returns their number. */

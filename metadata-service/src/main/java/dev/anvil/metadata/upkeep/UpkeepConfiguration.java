@@ -1,6 +1,7 @@
 package dev.anvil.metadata.upkeep;
 
 import dev.anvil.metadata.blob.ShardAgeSettings;
+import dev.anvil.metadata.database.CatalogueActivity;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.peer.MembershipRegistration;
@@ -23,10 +24,15 @@ class UpkeepConfiguration {
             Optional<ReportedUsageRows> reported,
             ShardAgeSettings shardAgeSettings,
             UpkeepSettings upkeepSettings,
+            CatalogueActivity activity,
             MembershipRegistration membership) {
         Upkeep upkeep = new Upkeep(database, usage, reported, shardAgeSettings.commitRetention());
         return BackgroundTask.every(upkeepSettings.pause(), "upkeep", () -> {
-            upkeep.run();
+            if (activity.isIdle()) {
+                upkeep.advanceEpoch();
+            } else {
+                upkeep.run();
+            }
             upkeep.noteDrivesOfBackups(membership.view());
         });
     }

@@ -92,7 +92,7 @@ public final class ReportedUsageRows {
                 .list());
     }
 
-    /** Reports the aggregated usage of a region. Unchanged rows are not written. */
+    /** Reports the aggregated usage of a region. Unchanged rows are not even locked, which would be a write. */
     public void report(RegionalUsageStore region) {
         UUID after = new UUID(0, 0);
         SequencedMap<UUID, BucketUsage> page;
@@ -119,12 +119,13 @@ public final class ReportedUsageRows {
                                 ?::bigint[], ?::bigint[])
                             as said (bucket_id, %1$s)
                         where bucket_id in (select bucket_id from owned_bucket)
+                            and not exists (
+                                select from reported_usage u where u.bucket_id = said.bucket_id and (%1$s) = (%3$s))
                         order by said.bucket_id
-                        on conflict (bucket_id) do update set (%1$s, at) = (%2$s, excluded.at)
-                        where (%3$s) is distinct from (%2$s)""".formatted(
+                        on conflict (bucket_id) do update set (%1$s, at) = (%2$s, excluded.at)""".formatted(
                                 BucketUsage.COLUMNS,
                                 BucketUsage.COLUMNS.replaceAll("\\w+", "excluded.$0"),
-                                BucketUsage.COLUMNS.replaceAll("\\w+", "reported_usage.$0")))
+                                BucketUsage.COLUMNS.replaceAll("\\w+", "said.$0")))
                 .params(
                         usages.keySet().toArray(UUID[]::new),
                         usages.values().stream().map(BucketUsage::objects).toArray(Long[]::new),

@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -18,6 +19,10 @@ import java.util.UUID;
 @RegionalComponent
 public final class TrafficSampleStore {
     private static final Duration RETENTION = Duration.ofHours(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    /** This long after its start, a sample with traffic has been reported. */
+    private static final Duration REPORTED_AFTER = Duration.ofSeconds(15);
 
     private final RegionalDatabase database;
     private final InstantSource clock;
@@ -57,16 +62,36 @@ public final class TrafficSampleStore {
             return List.of();
         }
         Instant oldest = clock.instant().minus(RETENTION);
-        List<byte[]> rows = database.list(
-                (row, _) -> row.getBytes(1),
-                "select sample from gateway_traffic where started > ? order by started",
-                (start.isAfter(oldest) ? start : oldest).atOffset(ZoneOffset.UTC));
-        Map<Long, TrafficSample> sums = new TreeMap<>();
+        Instant from = start.isAfter(oldest) ? start : oldest;
+        List<byte[]> rows = database.list((row, _) -> row.getBytes(1), """
+                select sample from gateway_traffic
+                where started >= least(?, (select max(started) from gateway_traffic))""", from.atOffset(ZoneOffset.UTC));
+        NavigableMap<Long, TrafficSample> sums = new TreeMap<>();
         for (byte[] stored : rows) {
             TrafficSample sample = parse(stored);
             sums.merge(sample.getStartMillis(), sample, TrafficSampleStore::sum);
         }
-        return List.copyOf(sums.values());
+        if (!sums.isEmpty() && isIdle(sums.lastEntry().getValue())) {
+            repeatLast(sums, from);
+        }
+        return List.copyOf(sums.tailMap(from.toEpochMilli(), false).values());
+    }
+
+    private static boolean isIdle(TrafficSample sample) {
+        return sample.getReads() + sample.getWrites() + sample.getLists() + sample.getDeletes() + sample.getOthers()
+                        == 0
+                && sample.getReceivedBytes() + sample.getSentBytes() == 0;
+    }
+
+    /** Gateways report only the first sample without traffic at once. */
+    private void repeatLast(NavigableMap<Long, TrafficSample> samples, Instant from) {
+        TrafficSample.Builder last = samples.lastEntry().getValue().toBuilder();
+        long step = INTERVAL.toMillis();
+        long first = Math.max(samples.lastKey(), from.toEpochMilli() / step * step);
+        long latest = clock.instant().minus(REPORTED_AFTER).toEpochMilli();
+        for (long start = first; start <= latest; start += step) {
+            samples.put(start, last.setStartMillis(start).build());
+        }
     }
 
     private static TrafficSample parse(byte[] stored) {

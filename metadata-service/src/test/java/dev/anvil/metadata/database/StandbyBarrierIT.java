@@ -18,12 +18,16 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +39,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A real primary whose synchronous standby is disconnected, and connected again. */
 @RunsIn(Level.CI)
@@ -109,6 +115,37 @@ class StandbyBarrierIT {
         catalogue = new RegionalCatalogue(RegionalCatalogue.RULES, new ServedDatabase(Schema.REGIONAL, 2, url));
 
         assertThat(readOnlyWithStandby("key")).isEqualTo(3);
+    }
+
+    @Test
+    void theIncludedServerSkipsTheBarrierOnlyIfItsWholeLogIsConfirmed() {
+        var _ = primary.create("included");
+        execute(primary, "alter database included set anvil.location = '{}'");
+        DataSource guarded = new StandbyBarrier()
+                .guard(new DriverManagerDataSource(
+                        "jdbc:postgresql://127.0.0.1:" + primary.port() + "/included?user=postgres"));
+        Supplier<String> connect = () -> JdbcClient.create(guarded)
+                .sql("select pg_current_snapshot()::text")
+                .query(String.class)
+                .single();
+        await("a new connection commits nothing").until(() -> connect.get().equals(connect.get()));
+
+        String receiver = standby.jdbcClient("postgres")
+                .sql("select pid::text from pg_stat_wal_receiver")
+                .query(String.class)
+                .single();
+        Tool tool = new Tool(Path.of("/"), Map.of());
+        List<CompletableFuture<?>> waiting = new ArrayList<>();
+        tool.run("kill", "-STOP", receiver).succeeded();
+        try {
+            waiting.add(startWaiting(() -> catalogue.put(bucket, "key", 3)));
+            waiting.add(CompletableFuture.supplyAsync(connect, Thread::startVirtualThread));
+            await("the new connection waits")
+                    .until(() -> count("select count(*)" + WAITING.replace("regional", "included")) > 0);
+        } finally {
+            tool.run("kill", "-CONT", receiver).succeeded();
+        }
+        waiting.forEach(CompletableFuture::join);
     }
 
     /** The first attempt may have been interrupted in another process, of which this one knows nothing. */

@@ -38,6 +38,26 @@ class UpkeepIT {
     }
 
     @Test
+    void epochCatchesUpWithIdleRoundsUnlessTheCatalogueWasRestored() {
+        try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
+            Upkeep upkeep = new Upkeep(catalogue.database, catalogue.usage, Optional.empty(), Duration.ofDays(1));
+            for (int round = 0; round < 10; round++) {
+                upkeep.advanceEpoch();
+            }
+            catalogue.database.call("select pg_current_xact_id()");
+            upkeep.advanceEpoch();
+            assertThat(epoch(catalogue)).isEqualTo(12);
+
+            for (int round = 0; round < 10; round++) {
+                upkeep.advanceEpoch();
+            }
+            catalogue.database.update("update catalogue set epoch = 5");
+            upkeep.advanceEpoch();
+            assertThat(epoch(catalogue)).isEqualTo(6);
+        }
+    }
+
+    @Test
     void backupLosesTheDrivesOfDecommissionedNodesButNotOfStoppedOnes() {
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
             Upkeep upkeep = new Upkeep(catalogue.database, catalogue.usage, Optional.empty(), Duration.ofDays(1));

@@ -34,6 +34,16 @@ class TrafficSampleStoreIT {
     }
 
     @Test
+    void theLastSampleIsRepeatedIfItHasNoTraffic() {
+        samples.store(
+                new UUID(0, 1),
+                List.of(sample(START, 0).toBuilder().setUsedBytes(7).build()));
+        now = START.plus(Duration.ofDays(1));
+
+        assertThat(samples.after(Instant.EPOCH)).hasSize(358).allMatch(sample -> sample.getUsedBytes() == 7);
+    }
+
+    @Test
     void keepsTheSamplesOfAnHour() {
         UUID one = new UUID(0, 1);
         UUID other = new UUID(0, 2);

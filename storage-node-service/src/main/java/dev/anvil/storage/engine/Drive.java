@@ -100,6 +100,9 @@ public final class Drive implements AutoCloseable {
     /** Is older than {@link #superblock} while the disk is too full to store that. */
     private Superblock storedSuperblock;
 
+    private volatile Optional<CatalogueStamp> reportedStamp = Optional.empty();
+    private volatile boolean changedInEpoch;
+
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread syncer;
     private @Nullable Thread maintainer;
@@ -490,6 +493,15 @@ public final class Drive implements AutoCloseable {
         }
     }
 
+    /**
+     * The epoch of an idle catalogue stands still, so the first writes carry an old one. A drive that has changed
+     * therefore stores the next epoch that is reported to it. Other drives are not woken for that.
+     */
+    public void noteEpoch(CatalogueStamp stamp) {
+        requireCatalogue(stamp);
+        reportedStamp = Optional.of(stamp);
+    }
+
     /** Called before reads. Fails if the drive belongs to another catalogue. */
     public void requireCatalogue(CatalogueStamp stamp) {
         Superblock current = superblock;
@@ -726,6 +738,13 @@ public final class Drive implements AutoCloseable {
         try {
             requirePresent();
             store(superblock);
+            reportedStamp
+                    .filter(stamp -> changedInEpoch && stamp.epoch() > superblock.epoch())
+                    .filter(stamp -> superblock.catalogue().equals(Optional.of(stamp.catalogue())))
+                    .ifPresent(stamp -> {
+                        changedInEpoch = false;
+                        storeStamp(stamp);
+                    });
         } finally {
             superblockLock.unlock();
         }
@@ -852,6 +871,7 @@ public final class Drive implements AutoCloseable {
 
     private <T> T runWrite(ReentrantLock required, Supplier<T> action) {
         requireNoStall();
+        changedInEpoch = true;
         return executor.write(required, action);
     }
 

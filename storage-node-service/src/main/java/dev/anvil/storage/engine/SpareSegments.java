@@ -88,6 +88,7 @@ final class SpareSegments {
             file.close();
             // Otherwise the file would stay with its content, unknown to this pool.
             directory.delete(spare.name);
+            directory.syncDirectory();
             throw e;
         }
     }
@@ -151,6 +152,7 @@ final class SpareSegments {
             Spare spare = take();
             if (spare != null) {
                 directory.delete(spare.name);
+                directory.syncDirectory();
             }
         }
     }
@@ -159,8 +161,8 @@ final class SpareSegments {
     void deleteUsed() throws IOException {
         for (Spare spare : takeUsed()) {
             directory.delete(spare.name);
+            directory.syncDirectory();
         }
-        directory.syncDirectory();
     }
 
     private synchronized List<Spare> takeUsed() {

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Reads and writes the superblock of a drive. Every change creates a new file; the intact file with the highest number
- * counts. The epoch changes twice a minute, so the usual change is made and found without listing the folder.
+ * counts. The epoch may change twice a minute, so the usual change is made and found without listing the folder.
  */
 public final class SuperblockStore {
     private static final String PREFIX = "superblock-";

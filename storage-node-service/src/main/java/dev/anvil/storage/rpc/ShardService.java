@@ -209,7 +209,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     public void listCorruptShards(ListCorruptShardsRequest request, StreamObserver<ListCorruptShardsResponse> out) {
         handle(out, () -> {
             Drive drive = drive(request.getDriveId());
-            IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
+            IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::noteEpoch);
             ListCorruptShardsResponse.Builder response = ListCorruptShardsResponse.newBuilder()
                     .setEpoch(drive.superblock().epoch());
             drive.corrupt(DEFAULT_PAGE).forEach(shard -> response.addShardIds(IdProtoConverter.bytes(shard)));

@@ -55,6 +55,7 @@ final class FakeDisk implements DriveDirectory {
     private Runnable afterWrite = () -> {};
     private volatile Runnable beforeSizeQuery = () -> {};
     private long writtenBytes;
+    private int directorySyncs;
     private int opensUntilFailure = Integer.MAX_VALUE;
     private final AtomicInteger openFiles = new AtomicInteger();
 
@@ -218,6 +219,10 @@ final class FakeDisk implements DriveDirectory {
         return file;
     }
 
+    int directorySyncs() {
+        return directorySyncs;
+    }
+
     long writtenBytes() {
         return writtenBytes;
     }
@@ -357,6 +362,7 @@ final class FakeDisk implements DriveDirectory {
 
     @Override
     public synchronized void syncDirectory() throws IOException {
+        directorySyncs++;
         maybeFail("syncDirectory");
         durable.clear();
         durable.putAll(visible);

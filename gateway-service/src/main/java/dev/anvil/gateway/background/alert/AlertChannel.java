@@ -53,6 +53,13 @@ final class AlertChannel {
     private final ProblemTracker problems;
     private final ProblemTracker outages;
     private Optional<Told> unrecorded = Optional.empty();
+
+    /**
+     * What the receiver knows, if the last round had the lease and no critical finding. The only gateway then does not
+     * renew its lease, because the commits would keep the disks awake.
+     */
+    private Optional<Told> toldAtRest = Optional.empty();
+
     private int failedFarewells;
     private Told toldOfOutage = Told.NOTHING;
     private volatile Optional<Failure> failure = Optional.empty();
@@ -122,7 +129,9 @@ final class AlertChannel {
     /** Returns the reason if the catalogue fails. It may answer reads and yet accept no writes. */
     private Optional<String> tellProblems(Observation observation) throws IOException {
         try {
-            Optional<Told> told = lease();
+            Optional<Told> remembered = toldAtRest.filter(_ -> leases.isOnlyGateway());
+            toldAtRest = Optional.empty();
+            Optional<Told> told = remembered.or(this::lease);
             if (told.isEmpty()) {
                 problems.reset();
                 return Optional.empty();
@@ -132,11 +141,15 @@ final class AlertChannel {
                             || !finding.subject().equals(receiver.name()))
                     .toList();
             // An outage that has begun since the lease was renewed is left to the next round.
-            if (findings.stream().noneMatch(AlertChannel::isOutage)) {
-                unrecorded = tell(problems, told.get(), findings);
+            if (findings.stream().anyMatch(AlertChannel::isOutage)) {
+                return Optional.empty();
             }
-            if (unrecorded.isPresent()) {
-                var _ = lease();
+            Optional<Told> sent = tell(problems, told.get(), findings);
+            unrecorded = sent.filter(now ->
+                    remembered.isEmpty() || !now.problems().equals(told.get().problems()));
+            boolean hasLease = unrecorded.isEmpty() || lease().isPresent();
+            if (hasLease && findings.stream().noneMatch(finding -> finding.severity() == Severity.BAD)) {
+                toldAtRest = sent.or(() -> told);
             }
             return Optional.empty();
         } catch (ServiceFailure e) {

@@ -10,6 +10,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.Channel;
 import java.time.Instant;
@@ -47,6 +48,10 @@ public final class AlertLeases {
                 .build();
         LeaseReceiverResponse response = callOnce(() -> stub.leaseReceiver(request));
         return response.hasDocument() ? Optional.of(FindingJsonCodec.told(response.getDocument())) : Optional.empty();
+    }
+
+    boolean isOnlyGateway() {
+        return cluster.get().up(NodeRole.GATEWAY).map(NodeView::id).toList().equals(List.of(gateway));
     }
 
     /**

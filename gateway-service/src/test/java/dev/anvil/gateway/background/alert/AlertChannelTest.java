@@ -53,6 +53,28 @@ class AlertChannelTest {
     }
 
     @Test
+    void theOnlyGatewayWritesToTheCatalogueOnlyForNews() {
+        restart("heartbeat");
+        gateways.subList(1, 3).clear();
+        run(5, DEGRADED);
+        Instant lastWrite = renewed;
+        run(60, DEGRADED);
+        assertThat(renewed).isEqualTo(lastWrite);
+        assertThat(received).hasSize(65);
+        assertThat(document).contains("degraded");
+    }
+
+    @Test
+    void aSecondGatewayDoesNotRepeatWhatTheOnlyOneHasTold() {
+        gateways.subList(1, 3).clear();
+        run(60, DEGRADED);
+        gateways.addFirst(new Gateway("slack"));
+        run(10, DEGRADED);
+        run(10);
+        assertThat(titles()).containsExactly("degraded", "Over: degraded");
+    }
+
+    @Test
     void aFailureAndItsEffectsAreOneMessageAndSoIsTheirEnd() {
         run(1, DRIVE);
         run(60, DRIVE, DEGRADED);

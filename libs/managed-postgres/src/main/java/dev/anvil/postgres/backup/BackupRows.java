@@ -209,7 +209,8 @@ final class BackupRows implements AutoCloseable {
         session.update("""
                 update backup_status
                 set every = nullif(?::interval, '0'),
-                    scheduled = case when every is null then now() else least(scheduled, now()) end""", every.toString());
+                    scheduled = case when every is null then now() else least(scheduled, now()) end
+                where every is distinct from nullif(?::interval, '0') or scheduled > now()""", every.toString(), every.toString());
     }
 
     /** A backup from the future, after the clock was corrected, does not count. */

@@ -4,6 +4,7 @@ package dev.anvil.postgres.backup;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.DailyWindow;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DatabaseUrls;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +78,10 @@ public final class Backups {
             if (!rows.tryLock()) {
                 return every;
             }
-            Duration untilDue = rows.ageOfNewest(address).map(every::minus).orElse(Duration.ZERO);
+            Instant now = Instant.now();
+            Duration untilDue = rows.ageOfNewest(address)
+                    .map(age -> Duration.between(now, DailyWindow.LOCAL.next(now.minus(age), every)))
+                    .orElse(Duration.ZERO);
             if (untilDue.isPositive() && !rows.needsRetake()) {
                 return untilDue;
             }

@@ -1,5 +1,6 @@
 package dev.anvil.postgres.drive;
 
+import dev.anvil.model.DailyWindow;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.nativecode.Sandbox;
@@ -202,7 +203,8 @@ final class DriveServer {
         Path verified = folder.root().resolve(VERIFIED_FILE);
         while (!stopping && folder.process().isPresent()) {
             Instant last = Instant.ofEpochMilli(verified.toFile().lastModified());
-            if (Duration.between(last, Instant.now()).abs().compareTo(VERIFY_INTERVAL) > 0) {
+            Instant now = Instant.now();
+            if (Duration.between(last, now).abs().compareTo(DailyWindow.LOCAL.maxAge(now, VERIFY_INTERVAL)) > 0) {
                 BaseBackup.verify(server, OptionalInt.of(VERIFY_KIBIBYTES_PER_SECOND));
                 DurableFile.write(verified, "");
             }
