@@ -57,6 +57,19 @@ class DiskTest {
 
     @ParameterizedTest
     @CsvSource({
+        "nvme0n1, false, true",
+        "sda+sdb, false, true",
+        "sda, true, false",
+        "mmcblk0, false, false",
+        "pool tank, false, false",
+        "device 42, false, false"
+    })
+    void onlyAKnownDeviceIsAnSsd(String name, boolean rotating, boolean ssd) {
+        assertThat(new Disk(name, rotating).isSsd()).isEqualTo(ssd);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "/var/lib/anvil, sda, false",
         "/partition, sda, false",
         "/volume/drive, sda, false",

@@ -91,7 +91,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         this.folder = options.folder();
         this.catalogue = new LocalCatalogue(folder);
         this.recoveryData = new RecoveryData(options, secrets, progress, this::recordNode);
-        this.nodeRecords = new NodeRecords(options, secrets, StandbyHealth.PATIENCE);
+        this.nodeRecords = new NodeRecords(options, secrets, StandbyHealth.SPIN_UP);
         this.afterMove = afterMove;
     }
 

@@ -95,9 +95,11 @@ final class StandbyDrives {
         List<Usable> answering = new ArrayList<>();
         for (StandbyDrive drive : drives) {
             drive.inspector().await(limit);
-            if (!drive.inspector().hangsFor(StandbyHealth.PATIENCE)) {
-                drive.inspector().findings().ifPresent(found -> answering.add(new Usable(drive, found)));
-            }
+            drive.inspector()
+                    .findings()
+                    .filter(found -> !drive.inspector()
+                            .hangsFor(found.disk().rotating() ? StandbyHealth.SPIN_UP : StandbyHealth.PATIENCE))
+                    .ifPresent(found -> answering.add(new Usable(drive, found)));
         }
         // Like the storage node, a node without a record is that of its first drive.
         List<String> nodes =
@@ -244,8 +246,10 @@ final class StandbyDrives {
         if (active().stream().filter(standby -> standby.health().isCaughtUp()).count() > Quorum.MAX_STANDBYS) {
             usable.stream()
                     .filter(place -> place.drive().active().isPresent())
-                    .min(Comparator.comparingLong(place -> place.findings().freeBytes()))
-                    .ifPresent(place -> place.drive().giveUp("a drive with more space has taken over", now));
+                    .min(Comparator.comparing((Usable place) -> !place.drive().isLowOnSpace())
+                            .thenComparing(place -> !place.disk().rotating())
+                            .thenComparingLong(place -> place.findings().freeBytes()))
+                    .ifPresent(place -> place.drive().giveUp("a faster or emptier drive has taken over", now));
         }
     }
 
@@ -277,13 +281,15 @@ final class StandbyDrives {
         return name;
     }
 
-    /** A standby that is low on space continues until another one has taken over. */
+    /** A standby that is low on space, or rotates while an SSD is free, continues until another has taken over. */
     private boolean needsStandbyOn(Usable place) {
         List<StandbyDrive.Copy> active = active();
         Set<String> lowOnSpace = lowOnSpace();
         return active.size() <= Quorum.MAX_STANDBYS
                 && active.stream()
                                 .filter(standby -> !lowOnSpace.contains(standby.name()))
+                                .filter(standby -> !(standby.place().disk().rotating()
+                                        && place.disk().isSsd()))
                                 .count()
                         < Quorum.MAX_STANDBYS
                 && active.stream().noneMatch(standby -> standby.place().disk().overlaps(place.disk()));

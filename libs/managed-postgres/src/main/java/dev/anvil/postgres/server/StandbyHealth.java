@@ -12,20 +12,28 @@ public final class StandbyHealth {
     /** How long commits wait for a standby that they need, before it leaves the quorum. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    /** After this time without writes a disk may sleep, and the next write gets {@link #SPIN_UP} in addition. */
+    static final Duration MAY_SLEEP_AFTER = Duration.ofMinutes(1);
+
+    public static final Duration SPIN_UP = Duration.ofSeconds(20);
+
     /** After this time without progress, a standby on a drive is replaced. Failover has the limit for members. */
     public static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     static final Duration MAX_REPLAY_PAUSE = Duration.ofMinutes(5);
 
+    private Duration lastWrite;
     private Duration lastFlush;
     private Duration lastReplay;
     private Duration lastProgress;
     private long flushed;
     private long replayed;
+    private boolean connected;
     private boolean caughtUp;
     private boolean hasWorked;
 
     public StandbyHealth(Duration now) {
+        lastWrite = now;
         lastFlush = now;
         lastReplay = now;
         lastProgress = now;
@@ -36,6 +44,7 @@ public final class StandbyHealth {
         caughtUp = reported.filter(progress -> progress.streaming() && progress.flushed() >= earlierPosition)
                 .isPresent();
         hasWorked |= caughtUp;
+        connected = reported.isPresent();
         reported.ifPresent(progress -> observe(progress.flushed(), progress.replayed(), now));
     }
 
@@ -43,6 +52,9 @@ public final class StandbyHealth {
     public boolean observe(long flushedNow, long replayedNow, Duration now) {
         boolean receives = caughtUp || flushedNow > flushed;
         boolean replays = replayedNow > replayed;
+        if (flushedNow > flushed) {
+            lastWrite = now;
+        }
         if (receives) {
             lastFlush = now;
         }
@@ -74,7 +86,8 @@ public final class StandbyHealth {
     }
 
     public boolean isWorthWaitingFor(Duration now) {
-        return now.minus(lastFlush).compareTo(PATIENCE) < 0;
+        boolean mayHaveSlept = connected && lastFlush.minus(lastWrite).compareTo(MAY_SLEEP_AFTER) >= 0;
+        return now.minus(lastFlush).compareTo(mayHaveSlept ? PATIENCE.plus(SPIN_UP) : PATIENCE) < 0;
     }
 
     public boolean isStuck(Duration now) {

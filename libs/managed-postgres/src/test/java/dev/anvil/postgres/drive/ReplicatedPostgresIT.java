@@ -468,6 +468,20 @@ class ReplicatedPostgresIT {
     }
 
     @Test
+    void aCopyMovesFromARotatingDiskToAnSsdThatIsAdded() throws Exception {
+        Path ssd = drives.getLast();
+        Path pulled = pull(ssd);
+        start(options(drives, path -> new Disk("sd" + (drives.indexOf(path) + 1), !path.equals(ssd))), secrets(KEY));
+        awaitThreeCopies();
+
+        Files.move(pulled, ssd);
+
+        await().atMost(LIMIT).until(() -> copies().contains(ssd));
+        awaitThreeCopies();
+        assertThat(copies()).contains(ssd);
+    }
+
+    @Test
     void theFirstDriveOfTheOnlyOtherDiskMayBeLost() throws Exception {
         DatabaseOptions options = options(drives, path -> new Disk(drives.contains(path) ? "drives" : "system", false));
         start(options, secrets(KEY));

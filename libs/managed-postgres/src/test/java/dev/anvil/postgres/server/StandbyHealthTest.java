@@ -17,6 +17,18 @@ class StandbyHealthTest {
     }
 
     @Test
+    void theFirstCommitAfterAPauseWaitsForTheDiskToSpinUp() {
+        Duration later = Duration.ofHours(1);
+        health.observe(Optional.of(new ControlSession.Progress(100, 100, true, true)), 100, later);
+
+        assertThat(health.isWorthWaitingFor(later.plusSeconds(20))).isTrue();
+        assertThat(health.isWorthWaitingFor(later.plusSeconds(30))).isFalse();
+
+        health.observe(Optional.of(new ControlSession.Progress(200, 200, true, true)), 200, later);
+        assertThat(health.isWorthWaitingFor(later.plus(StandbyHealth.PATIENCE))).isFalse();
+    }
+
+    @Test
     void aStandbyThatReceivesNothingLeavesTheQuorumBeforeItIsReplaced() {
         assertThat(health.observe(100, 100, StandbyHealth.PATIENCE)).isFalse();
 
