@@ -4,6 +4,7 @@ import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.UsageErrorHandler;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.nativecode.SystemMessages;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.backup.BackupCommands;
 import dev.anvil.standalone.process.ConsoleProcessCommand;
@@ -49,6 +50,7 @@ public final class StandaloneApplication {
             if (Objects.requireNonNull(command.getAnnotation(Command.class))
                     .name()
                     .equals(normalized[0])) {
+                SystemMessages.useEnglish();
                 // Reading the options of the other commands would prolong the start.
                 System.exit(commandLine(List.of(command)).execute(normalized));
             }

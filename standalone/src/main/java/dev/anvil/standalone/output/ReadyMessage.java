@@ -1,6 +1,7 @@
 package dev.anvil.standalone.output;
 
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.Disk;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
@@ -9,9 +10,12 @@ import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.status.CatalogueFormatter;
+import dev.anvil.storage.drive.DriveCandidate;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The message when everything runs: endpoints, credentials, and commands to try. */
@@ -83,18 +87,37 @@ public record ReadyMessage(
                 showSecret || key.secret().equals(EphemeralSettings.DEFAULT_SECRET) ? key.secret() : HIDDEN_SECRET,
                 settings.drives().folders().size(),
                 settings.drives().folders().stream()
-                        .map(drive -> drive.startsWith(settings.folder().drives())
-                                ? settings.folder().drives()
-                                : drive)
-                        .distinct()
-                        .map(Path::toString)
-                        .collect(Collectors.joining(", ")),
+                                .map(drive -> drive.startsWith(settings.folder().drives())
+                                        ? settings.folder().drives()
+                                        : drive)
+                                .distinct()
+                                .map(Path::toString)
+                                .collect(Collectors.joining(", "))
+                        + adviceForArray(disks()),
                 redundancy.map(ReadyMessage::redundancyLines).orElse("unknown"),
                 settings.cluster().listen(),
                 settings.managementUrl(),
                 settings.folder().env(),
                 suggestions().indent(2));
         out.flush();
+    }
+
+    private List<Disk> disks() {
+        return settings.drives().folders().stream()
+                .flatMap(drive -> new DriveCandidate(drive).disk().stream())
+                .toList();
+    }
+
+    static String adviceForArray(List<Disk> disks) {
+        if (disks.size() < 2
+                || Set.copyOf(disks).size() > 1
+                || !disks.getFirst().isArray()) {
+            return "";
+        }
+        return "\n  NOTE                    All drives are on "
+                + disks.getFirst().name()
+                + ". If that is a RAID, mirror or RAIDZ, you pay for redundancy twice. One drive (`--drives 1`) avoids"
+                + " this: see docs/operations/hardware.md";
     }
 
     private static String redundancyLines(RedundancyReport report) {

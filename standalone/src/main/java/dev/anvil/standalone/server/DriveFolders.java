@@ -3,6 +3,7 @@ package dev.anvil.standalone.server;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.DriveList;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
@@ -13,6 +14,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,12 +33,15 @@ public final class DriveFolders {
      * Refuses to start if the disks are not mounted yet. New drives would be created below the mount points, and their
      * objects would disappear with the mount.
      */
-    void requireMounted() {
+    void requireMounted() throws InterruptedException {
         if (!Files.exists(folder.drivesUsed())) {
             return;
         }
-        for (Path drive : drives) {
-            if (!isEmpty(drive)) {
+        // The first disk that answers is enough, because another one may hang.
+        BlockingQueue<Boolean> empty = new LinkedBlockingQueue<>(DriveList.MAX_DRIVES);
+        drives.forEach(drive -> Thread.ofPlatform().daemon().start(() -> empty.add(isEmpty(drive))));
+        for (Path _ : drives) {
+            if (!empty.take()) {
                 return;
             }
         }

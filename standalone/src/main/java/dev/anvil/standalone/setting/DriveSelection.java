@@ -6,7 +6,6 @@ import dev.anvil.model.DriveList;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
-import dev.anvil.storage.engine.Superblock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
 import java.util.StringJoiner;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -192,12 +190,11 @@ public final class DriveSelection {
 
     /** Leaves out the folders that cannot be read. The storage node reports the reason. */
     private static Map<Path, String> nodesIn(List<Path> folders) {
-        Map<Path, CompletableFuture<Optional<Superblock>>> reads = new LinkedHashMap<>();
-        folders.forEach(path -> reads.put(path, new DriveCandidate(path).readInBackground()));
         Map<Path, String> nodes = new LinkedHashMap<>();
-        reads.forEach((path, read) -> read.exceptionally(_ -> Optional.empty())
-                .join()
-                .ifPresent(drive -> nodes.put(path, drive.node().toString())));
+        DriveCandidate.readAll(folders, _ -> {})
+                .forEach((path, read) -> read.exceptionally(_ -> Optional.empty())
+                        .join()
+                        .ifPresent(drive -> nodes.put(path, drive.node().toString())));
         return nodes;
     }
 }

@@ -16,7 +16,7 @@ class DriveFoldersTest {
     private Path root;
 
     @Test
-    void usedDrivesThatAreAllEmptyPreventTheStart() throws IOException {
+    void usedDrivesThatAreAllEmptyPreventTheStart() throws Exception {
         DataFolder folder = new DataFolder(root);
         DriveFolders drives = new DriveFolders(folder, folder.drives(2));
         drives.requireMounted();

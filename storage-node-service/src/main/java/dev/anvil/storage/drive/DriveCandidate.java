@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.drive;
 
+import dev.anvil.model.Disk;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
@@ -12,11 +13,15 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** A folder that an operator offers as a drive. Its checks write nothing, and throw {@link DriveRefused}. */
@@ -30,20 +35,40 @@ public record DriveCandidate(Path folder) {
 
     private static final Path ROOT = Path.of("/");
 
+    /** Suffices for a disk to spin up. */
+    private static final Duration WAIT_FOR_OTHERS = Duration.ofSeconds(20);
+
+    /** What is done in a folder before its superblock is read. */
+    public interface Preparation {
+        void run(Path folder) throws IOException;
+    }
+
     /**
-     * Reads the superblock on a thread of its own, so that a start can read all drives at once. Finding it means
-     * listing the folder, which takes seconds on a full rotating disk.
+     * Reads all superblocks at once, because finding one means listing its folder, which takes seconds on a full
+     * rotating disk. Once a drive is found, the other reads have a time limit, so that a disk that hangs stops no start.
      */
-    public CompletableFuture<Optional<Superblock>> readInBackground() {
-        return CompletableFuture.supplyAsync(
-                () -> {
+    public static Map<Path, CompletableFuture<Optional<Superblock>>> readAll(
+            List<Path> folders, Preparation preparation) {
+        Map<Path, CompletableFuture<Optional<Superblock>>> reads = new LinkedHashMap<>();
+        folders.forEach(folder -> reads.put(folder, new CompletableFuture<>()));
+        Executor later = CompletableFuture.delayedExecutor(WAIT_FOR_OTHERS.toSeconds(), TimeUnit.SECONDS);
+        Runnable giveUp = () -> reads.values()
+                .forEach(read -> read.completeExceptionally(
+                        new DriveRefused("the disk has not answered for " + WAIT_FOR_OTHERS.toSeconds() + " seconds")));
+        reads.forEach((folder, read) -> Thread.ofPlatform()
+                .daemon()
+                .name("superblock-" + folder.getFileName())
+                .start(() -> {
                     try {
-                        return SuperblockStore.in(folder).read();
-                    } catch (IOException e) {
-                        throw new CompletionException(e);
+                        preparation.run(folder);
+                        Optional<Superblock> found = SuperblockStore.in(folder).read();
+                        read.complete(found);
+                        found.ifPresent(_ -> later.execute(giveUp));
+                    } catch (IOException | RuntimeException | Error e) {
+                        read.completeExceptionally(e);
                     }
-                },
-                Thread.ofPlatform().daemon().name("superblock-" + folder.getFileName())::start);
+                }));
+        return reads;
     }
 
     /** Returns empty if the folder has no drive or cannot be read. The storage node reports the reason. */
@@ -94,6 +119,11 @@ public record DriveCandidate(Path folder) {
         } catch (IOException | DriveRefused _) {
             // A recovery expects dead and damaged drives, and reports them when it reads them.
         }
+    }
+
+    /** Returns empty if the folder is missing, or the platform does not tell. */
+    public Optional<Disk> disk() {
+        return SharedFileSystemDetector.disk(folder);
     }
 
     public void requireNode(String node) {

@@ -27,13 +27,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -57,6 +55,7 @@ final class DriveOpener implements AutoCloseable {
 
     private final StorageSettings settings;
     private final MissingMountDetector mounts;
+    private final IndexFolders indexes;
     private final InstantSource clock;
     private final RunBuffers runBuffers;
     private final SecureRandom random = new SecureRandom();
@@ -88,6 +87,12 @@ final class DriveOpener implements AutoCloseable {
         this.writingDirectly = settings.directWrites() ? reserveBuffers(settings.folders(), buffers) : Set.of();
         buffers.whenIdle(() -> directories.values().forEach(FileSystemDriveDirectory::dropUnusedBuffers));
         this.mounts = mounts;
+        this.indexes = IndexFolders.of(
+                settings.indexes(),
+                settings.dataFolder(),
+                folder -> SharedFileSystemDetector.disk(folder)
+                        .filter(Disk::isSsd)
+                        .isPresent());
         this.folders = settings.folders();
         this.settings = settings;
         this.clock = clock;
@@ -142,6 +147,7 @@ final class DriveOpener implements AutoCloseable {
         LocalDrives all = new LocalDrives(
                 node, drives.stream().map(drive -> withKnownId(drive, ids)).toList());
         saveKnownDrives(all);
+        indexes.deleteUnused(all);
         return all;
     }
 
@@ -314,17 +320,8 @@ final class DriveOpener implements AutoCloseable {
     }
 
     private List<Claim> claimAll(List<Path> wanted, List<LocalDrive> refused) {
-        Map<Path, CompletableFuture<Optional<Superblock>>> reads = new LinkedHashMap<>();
-        for (Path folder : wanted) {
-            try {
-                lock(folder);
-                reads.put(folder, new DriveCandidate(folder).readInBackground());
-            } catch (StorageFailure | IOException e) {
-                reads.put(folder, CompletableFuture.failedFuture(e));
-            }
-        }
         List<Claim> claims = new ArrayList<>();
-        reads.forEach((folder, read) -> {
+        DriveCandidate.readAll(wanted, this::lock).forEach((folder, read) -> {
             try {
                 claims.add(new Claim(folder, read.join()));
             } catch (CompletionException e) {
@@ -419,6 +416,8 @@ final class DriveOpener implements AutoCloseable {
             Optional<DriveId> replaced = claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty();
             DriveSettings engine = settings.engine(directory.totalBytes());
             DriveLoad load = DriveLoad.start(String.valueOf(folder.getFileName()), clock, progress -> {
+                indexes.prepare(folder, superblock, disk.filter(Disk::rotating).isPresent())
+                        .ifPresent(directory::setIndexes);
                 Drive drive = Drive.open(directory, superblock, engine, settings.scrubEvery(), progress, clock, random);
                 return new LocalDrive.Open(folder, drive, disk, device, replaced);
             });

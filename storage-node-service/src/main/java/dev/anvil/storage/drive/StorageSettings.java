@@ -28,6 +28,7 @@ import org.springframework.util.unit.DataSize;
  * @param directWrites whether large writes bypass the page cache, if the file system supports it
  * @param openShardLimit how long a shard may stay open without a new unit
  * @param scrubEvery the pause between two scrubs of a drive; zero disables them
+ * @param indexes a folder for the indexes of all drives, {@code off}, or blank; see {@link IndexFolders}
  * @param publicAddress HOST:PORT at which other services reach this node; blank for the address that it listens on
  * @param driveList the file of the {@link DriveList} in the data folder of {@code anvil up}; blank for a separate
  * service, whose folders are only those of its settings
@@ -44,6 +45,7 @@ public record StorageSettings(
         @DefaultValue("1h") Duration openShardLimit,
         @DefaultValue("1s") Duration maintenanceInterval,
         @DefaultValue("7d") Duration scrubEvery,
+        @DefaultValue("") String indexes,
         @DefaultValue("") String zone,
         @DefaultValue("") String publicAddress,
         @DefaultValue("") String driveList) {

@@ -376,6 +376,7 @@ class DriveOpenerTest {
                 Duration.ZERO,
                 "",
                 "",
+                "",
                 "");
     }
 }

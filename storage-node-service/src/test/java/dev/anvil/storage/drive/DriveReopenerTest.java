@@ -77,6 +77,7 @@ class DriveReopenerTest {
                 Duration.ofDays(1),
                 "",
                 "",
+                "",
                 "");
         MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 26);
         opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, RunBuffers.NONE, this::clock);

@@ -353,6 +353,9 @@ public enum KnownSetting {
             or a number of folders below `DIR/drives`""", "--drives"),
     ANVIL_STORAGE_ADOPT_DRIVES(DRIVES, "S U", LOCAL, "`false`", """
             `true`: takes over drives that belonged to another node"""),
+    ANVIL_STORAGE_INDEXES(DRIVES, "S U", LOCAL, "the data folder if it is on an SSD and the drive rotates", """
+            An existing folder [on an SSD](hardware.md#an-ssd-beside-the-disks) for the indexes of all drives.
+            `off`: each drive keeps its own"""),
     ANVIL_STORAGE_RESERVE(DRIVES, "S U", LOCAL, "`256MB`", """
             Free space that writes leave on each file system. Drives on one file system share it. Compaction
             uses it for one drive at a time, and leaves a quarter to other processes, such as PostgreSQL. With
@@ -380,8 +383,9 @@ public enum KnownSetting {
     ANVIL_WORKER_CONCURRENCY(TASKS, "W U", LOCAL, "`16`", """
             Concurrent tasks. At most half of them are drains, expirations or sweeps, and one more rebalances.
             Up to 64 reclaims, or repairs of small blobs, that are executed together count as one"""),
-    ANVIL_LIFECYCLE_EVERY(TASKS, "W U", SHARED, "`6h`", """
-            The pause between two evaluations of the lifecycle rules of a bucket"""),
+    ANVIL_LIFECYCLE_EVERY(TASKS, "W U", SHARED, "`24h`", """
+            The interval at which the lifecycle rules of a bucket are evaluated. Like all intervals of a day or more,
+            it ends in the [daily window](hardware.md#letting-disks-sleep)"""),
     ANVIL_LIFECYCLE_DAY(TASKS, "W U", SHARED, "`24h`", """
             The length of a day in lifecycle rules. Shorten it for tests only; with the default, days end at
             midnight UTC"""),
@@ -389,7 +393,7 @@ public enum KnownSetting {
     ANVIL_SWEEP_MAX_SHARE(TASKS, "W U", SHARED, "`0.01`", """
             A sweep deletes nothing if the catalogue does not know a larger share of a drive's old shards ([ADR
             22](../adr/0022-a-sweep-stops-for-old-shards.md))"""),
-    ANVIL_AUDIT_EVERY(TASKS, "W U", SHARED, "`1h`", """
+    ANVIL_AUDIT_EVERY(TASKS, "W U", SHARED, "`24h`", """
             The interval at which the drives are asked whether they still have all their shards. They are also
             asked when one starts or returns. `0`: only after a restore. The repair of lost drives does not
             depend on it"""),

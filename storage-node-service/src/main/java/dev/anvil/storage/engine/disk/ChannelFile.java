@@ -168,7 +168,7 @@ final class ChannelFile implements DriveFile {
         }
     }
 
-    /** The JDK reports a full disk only by the message of the operating system. */
+    /** The JDK reports a full disk only by the message of the operating system, which SystemMessages fixes. */
     static IOException translate(IOException e) {
         String message = e.getMessage();
         if (message != null && (message.contains(NO_SPACE) || message.contains(OVER_QUOTA))) {

@@ -3,6 +3,7 @@ package dev.anvil.storage.engine.disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.nativecode.NativeFiles;
+import dev.anvil.nativecode.SystemMessages;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.index.RocksDbStore;
 import java.io.IOException;
@@ -25,6 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link DriveDirectory} in a folder of a file system. */
 public final class FileSystemDriveDirectory implements DriveDirectory {
+    static {
+        SystemMessages.useEnglish();
+    }
+
+    /** The subfolder for the index, unless that is on another disk. */
+    public static final String INDEXES = "index";
+
     public static final long DIRECT_READ_BYTES = StagingBuffers.BYTES;
 
     /** One buffer is filled, three are written, and one contains zeros. */
@@ -41,6 +49,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     private final Path folder;
     private final DirectIo directIo;
     private volatile int driveCount;
+    private volatile Path indexes;
     private final SharedFileSystemSpace space;
     private final StagingBuffers staging = new StagingBuffers();
     private final Object prefetchLock = new Object();
@@ -53,6 +62,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
      */
     public FileSystemDriveDirectory(Path folder, DirectIo directIo, int driveCount, SharedFileSystemSpace space) {
         this.folder = folder;
+        this.indexes = folder.resolve(INDEXES);
         this.directIo = directIo;
         this.driveCount = driveCount;
         this.space = space;
@@ -134,10 +144,14 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
         return direct != null ? direct : openReadOnly(name);
     }
 
+    public void setIndexes(Path parentOfIndex) {
+        indexes = parentOfIndex;
+    }
+
     /** RocksDB finds its files by their paths. With the id in them, it cannot write to a disk that was swapped in. */
     @Override
     public IndexStore openIndex(DriveId drive) throws IOException {
-        Path index = folder.resolve("index").resolve(drive.toString());
+        Path index = indexes.resolve(drive.toString());
         createFolder(index);
         return new RocksDbStore(index);
     }
