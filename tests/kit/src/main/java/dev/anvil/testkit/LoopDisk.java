@@ -62,6 +62,18 @@ public final class LoopDisk {
         return dead;
     }
 
+    /** Returns the kernel's counts of reads, writes and flushes. */
+    public String requests() {
+        String device = TOOL.run("findmnt", "-no", "MAJ:MIN", folder.toString())
+                .succeeded()
+                .output()
+                .strip();
+        return TOOL.run("awk", "{print $1, $5, $16}", "/sys/dev/block/" + device + "/stat")
+                .succeeded()
+                .output()
+                .strip();
+    }
+
     /** Takes all free space, as another program might. */
     public void fill() {
         String output =
