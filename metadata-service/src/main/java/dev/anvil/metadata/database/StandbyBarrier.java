@@ -1,6 +1,7 @@
 package dev.anvil.metadata.database;
 
 import com.zaxxer.hikari.SQLExceptionOverride;
+import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -25,9 +26,9 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
  * request or a decision to delete shards could then rely on it, because they write nothing and so wait for nothing.
  *
  * <p>The barrier is a commit without an effect. Standbys receive the log in order, so its confirmation includes all
- * earlier commits. Every new connection passes it, which covers restarts and failovers. After a cancelled wait or a
- * lost session, it must be passed again before any connection is used. Without synchronous standbys it writes nothing.
- * Nor does it if those of the included server have confirmed its whole log, so a new connection does not wake them.
+ * earlier commits. The first connection to a run of the server passes it, which covers restarts and failovers. Further
+ * ones neither wake the disks of the standbys nor wait for them. After a cancelled wait or a lost session, it must be
+ * passed again before any connection is used. Without synchronous standbys it writes nothing.
  */
 final class StandbyBarrier {
     /** The state {@code transaction_resolution_unknown}, which counts as a failure of the connection. */
@@ -47,17 +48,10 @@ final class StandbyBarrier {
      * so that repeated attempts do not use up the connections of the server.
      */
     private static final String BARRIER = """
-            do $$
-            declare
-                names constant text := current_setting('synchronous_standby_names');
-                included_quorum constant integer := case when current_setting('anvil.location', true) <> ''
-                    then substring(names from '^ANY ([0-9]+) ')::integer end;
-            begin
+            do $$ begin
                 if pg_is_in_recovery() then
                     raise read_only_sql_transaction using message = 'the server is a standby';
-                elsif names <> '' and (included_quorum <= (
-                        select count(*) from pg_stat_replication
-                        where sync_state = 'quorum' and flush_lsn >= pg_current_wal_flush_lsn())) is not true then
+                elsif current_setting('synchronous_standby_names') <> '' then
                     set local lock_timeout = '2s';
                     perform pg_advisory_xact_lock(hashtext('anvil_standby_barrier'));
                     perform pg_logical_emit_message(true, 'anvil', ''::text);
@@ -66,6 +60,13 @@ final class StandbyBarrier {
                 raise transaction_resolution_unknown
                     using message = 'the synchronous standbys do not confirm commits: see pg_stat_replication';
             end $$""";
+
+    private static final String HAS_PASSED = """
+            select from pg_locks
+            where locktype = 'advisory' and (classid, objid, objsubid) = (0, %s, 2) and mode = 'ShareLock'""";
+
+    /** The sessions behind this barrier share an advisory lock with this key. No lock survives a restart. */
+    private final int key = new SecureRandom().nextInt(Integer.MAX_VALUE);
 
     private final AtomicLong unknownOutcomes = new AtomicLong();
 
@@ -79,7 +80,10 @@ final class StandbyBarrier {
             public Connection getConnection() throws SQLException {
                 Connection connection = super.getConnection();
                 executeOrClose(connection, SESSION_SETTINGS);
-                pass(connection);
+                if (!executeOrClose(connection, HAS_PASSED.formatted(key))) {
+                    pass(connection);
+                }
+                executeOrClose(connection, "select pg_advisory_lock_shared(0, " + key + ")");
                 return connection;
             }
         };
@@ -98,10 +102,12 @@ final class StandbyBarrier {
         confirmedOutcomes.accumulateAndGet(preceding, Math::max);
     }
 
-    private void executeOrClose(Connection connection, String sql) throws SQLException {
+    /** Returns whether the first result has a row. */
+    private boolean executeOrClose(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+            boolean hasRow = statement.execute(sql) && statement.getResultSet().next();
             requireCompleteWait(statement.getWarnings());
+            return hasRow;
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;

@@ -113,8 +113,8 @@ public final class AccessKeyStore {
     }
 
     /**
-     * Records that an access key is in use, at most once an hour. The request does not wait for the standbys, whose disks
-     * may be asleep, so this must not be a part of a transaction.
+     * Records that an access key is in use, at most once an hour. The request does not wait for the standbys, whose
+     * disks may be asleep, so this must not be a part of a transaction.
      */
     public void markUsed(ClientId id) {
         jdbc.sql("""

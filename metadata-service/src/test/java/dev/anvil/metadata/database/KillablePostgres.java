@@ -43,7 +43,7 @@ public final class KillablePostgres implements AutoCloseable {
         Files.writeString(
                 folder.resolve("postgresql.auto.conf"),
                 "primary_conninfo = 'host=127.0.0.1 port=" + port() + " user=postgres'");
-        Files.writeString(data.resolve("postgresql.auto.conf"), "synchronous_standby_names = 'ANY 1 (*)'");
+        Files.writeString(data.resolve("postgresql.auto.conf"), "synchronous_standby_names = '*'");
         start();
         return new KillablePostgres(folder);
     }

@@ -18,12 +18,11 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -118,34 +117,24 @@ class StandbyBarrierIT {
     }
 
     @Test
-    void theIncludedServerSkipsTheBarrierOnlyIfItsWholeLogIsConfirmed() {
-        var _ = primary.create("included");
-        execute(primary, "alter database included set anvil.location = '{}'");
+    void aNewConnectionSkipsTheBarrierOnlyWhileAnEarlierOneIsOpen() throws SQLException {
         DataSource guarded = new StandbyBarrier()
-                .guard(new DriverManagerDataSource(
-                        "jdbc:postgresql://127.0.0.1:" + primary.port() + "/included?user=postgres"));
-        Supplier<String> connect = () -> JdbcClient.create(guarded)
-                .sql("select pg_current_snapshot()::text")
-                .query(String.class)
-                .single();
-        await("a new connection commits nothing").until(() -> connect.get().equals(connect.get()));
-
-        String receiver = standby.jdbcClient("postgres")
-                .sql("select pid::text from pg_stat_wal_receiver")
-                .query(String.class)
-                .single();
-        Tool tool = new Tool(Path.of("/"), Map.of());
-        List<CompletableFuture<?>> waiting = new ArrayList<>();
-        tool.run("kill", "-STOP", receiver).succeeded();
-        try {
-            waiting.add(startWaiting(() -> catalogue.put(bucket, "key", 3)));
-            waiting.add(CompletableFuture.supplyAsync(connect, Thread::startVirtualThread));
-            await("the new connection waits")
-                    .until(() -> count("select count(*)" + WAITING.replace("regional", "included")) > 0);
-        } finally {
-            tool.run("kill", "-CONT", receiver).succeeded();
+                .guard(new DriverManagerDataSource("jdbc:postgresql://127.0.0.1:" + primary.port()
+                        + "/regional?user=postgres&ApplicationName=guarded"));
+        Supplier<Integer> connect = () ->
+                JdbcClient.create(guarded).sql("select 1").query(Integer.class).single();
+        try (Connection _ = guarded.getConnection()) {
+            disconnectStandby();
+            await("a second connection opens")
+                    .until(CompletableFuture.supplyAsync(connect, Thread::startVirtualThread)::join, one -> one == 1);
         }
-        waiting.forEach(CompletableFuture::join);
+        await().until(() -> count("select count(*) from pg_stat_activity where application_name = 'guarded'") == 0);
+
+        var third = CompletableFuture.supplyAsync(connect, Thread::startVirtualThread);
+        await("the barrier waits").until(() -> count("select count(*)" + WAITING) > 0);
+        assertThat(third).isNotDone();
+        connectStandby();
+        assertThat(third.join()).isOne();
     }
 
     /** The first attempt may have been interrupted in another process, of which this one knows nothing. */

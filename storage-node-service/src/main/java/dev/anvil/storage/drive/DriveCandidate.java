@@ -45,7 +45,7 @@ public record DriveCandidate(Path folder) {
 
     /**
      * Reads all superblocks at once, because finding one means listing its folder, which takes seconds on a full
-     * rotating disk. Once a drive is found, the other reads have a time limit, so that a disk that hangs stops no start.
+     * rotating disk. Once a drive is found, the other reads have a time limit, so a disk that hangs stops no start.
      */
     public static Map<Path, CompletableFuture<Optional<Superblock>>> readAll(
             List<Path> folders, Preparation preparation) {

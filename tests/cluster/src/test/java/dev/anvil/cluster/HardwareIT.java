@@ -4,12 +4,17 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.Tool;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,8 +53,11 @@ class HardwareIT {
     @SuppressWarnings("NullAway.Init") // Each test starts it with its own settings.
     private Instance up;
 
+    private HttpServer receiver;
+
     @BeforeEach
-    void mount() {
+    void mount() throws IOException {
+        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         Machine.assumeLoopDevices();
         for (int number = 1; number <= 4; number++) {
             addDisk("d" + number);
@@ -58,6 +66,7 @@ class HardwareIT {
 
     @AfterEach
     void unmount() {
+        receiver.stop(0);
         disks.forEach(LoopDisk::resume);
         if (up != null) {
             up.close();
@@ -66,12 +75,18 @@ class HardwareIT {
     }
 
     @Test
-    void anIdleStoreLetsItsDisksSleepAndWaitsForThemToSpinUp() {
+    void anIdleStoreLetsItsDisksSleepAndWaitsForThemToSpinUp() throws IOException {
+        receiver.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+        receiver.start();
         start(Map.of(
                 "ANVIL_BACKUP_TO",
-                folder.resolve("backups").toString(),
+                Files.createDirectory(folder.resolve("backups")).toString(),
+                "ANVIL_ALERT_FORMAT",
+                "heartbeat",
+                "ANVIL_ALERT_DELAY",
+                "1s",
                 "ANVIL_ALERT_URL",
-                "http://127.0.0.1:1/slack"));
+                "http://127.0.0.1:" + receiver.getAddress().getPort()));
         put();
         up.anvil("snapshot", "create", BUCKET, "kept").succeeded();
         up.anvil("rm", "s3://" + BUCKET + "/1").succeeded();
@@ -94,7 +109,7 @@ class HardwareIT {
             awake.join();
         }
         put();
-        assertThat(up.log().substring(log.length())).doesNotContain("quorum", "given up", "ERROR");
+        assertThat(up.log().substring(log.length())).doesNotContain("quorum", "given up", "not reachable", "ERROR");
     }
 
     /** The counts include the requests of PostgreSQL and of the file system. */
