@@ -11,6 +11,9 @@ import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.storage.engine.disk.RunBuffers;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +48,27 @@ class DriveOpenerTest {
 
     private static MemoryAccount buffers() {
         return new MemoryBudget(1 << 30, 1 << 30).open("drive-buffers", MemoryArea.DIRECT, 20 << 20);
+    }
+
+    /** Opening a named pipe blocks like a disk that does not answer. */
+    @Test
+    @RunsIn(Level.DRIVES)
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aDiskThatHangsDoesNotStopTheStart() throws IOException {
+        try (DriveOpener opener = opener("hanging", "working")) {
+            assertThat(opener.openAll().open()).hasSize(2);
+        }
+        Path lock = root.resolve("hanging/lock");
+        Files.delete(lock);
+        new Tool(root, Map.of()).run("mkfifo", lock.toString()).succeeded();
+
+        try (DriveOpener opener = opener("hanging", "working")) {
+            LocalDrives drives = opener.openAll();
+            assertThat(drives.open()).hasSize(1);
+            assertThat(unavailable(drives)).hasSize(1);
+            assertThat(drives.all().toString()).contains("has not answered");
+        }
+        Files.newInputStream(lock).close();
     }
 
     @Test

@@ -152,7 +152,7 @@ class HardwareIT {
         start(settings);
 
         assertObjects();
-        assertThat(drives()).contains("has not answered");
+        assertThat(drives()).containsAnyOf("loading", "has not answered");
         disks.getFirst().resume();
         await().untilAsserted(() -> assertThat(drives()).doesNotContain("down", "loading"));
         put();
