@@ -12,7 +12,6 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
-import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -25,9 +24,9 @@ import io.grpc.Status;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +54,7 @@ public final class InterNodeGrpcServer implements AutoCloseable {
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
     private final Set<String> statusMethods = ConcurrentHashMap.newKeySet();
+    private final SharedPortListener sharedPort = new SharedPortListener();
     private final ServiceCredential credential;
     private volatile @Nullable Server server;
     private volatile @Nullable Server standIn;
@@ -88,14 +88,25 @@ public final class InterNodeGrpcServer implements AutoCloseable {
         complete = true;
     }
 
-    /** @param tls requires a certificate of the cluster; empty if the gateway has verified it already */
-    void start(HostPort address, Optional<ClusterTls> tls) throws IOException {
-        server = listen(address, tls);
+    /** Listens on a port of its own. */
+    InetSocketAddress start(HostPort address, ClusterTls tls) throws IOException {
+        Server started = listen(address, tls);
+        server = started;
+        return (InetSocketAddress) started.getListenSockets().getFirst();
+    }
+
+    void startBehindGateway() throws IOException {
+        server = start(sharedPort.newServer());
+    }
+
+    /** Takes over a connection whose certificate the gateway has verified. */
+    public void accept(Channel connection) {
+        sharedPort.accept(connection);
     }
 
     /** The gateway starts after the databases, which may first have to elect a primary through its port. */
     void standInForGateway(HostPort address, ClusterTls tls) throws IOException {
-        standIn = listen(address, Optional.of(tls));
+        standIn = listen(address, tls);
     }
 
     /** Frees the port of the gateway. Calls in progress continue on their connections. */
@@ -113,10 +124,12 @@ public final class InterNodeGrpcServer implements AutoCloseable {
         }
     }
 
-    private Server listen(HostPort address, Optional<ClusterTls> tls) throws IOException {
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(
-                new InetSocketAddress(address.host(), address.port()),
-                tls.map(this::credentials).orElseGet(InsecureServerCredentials::create));
+    private Server listen(HostPort address, ClusterTls tls) throws IOException {
+        return start(
+                NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()), credentials(tls)));
+    }
+
+    private Server start(NettyServerBuilder builder) throws IOException {
         ServiceRuntimeAutoConfiguration.applyLimits(builder);
         return builder.directExecutor()
                 .callExecutor(this::executorOf)
@@ -158,13 +171,6 @@ public final class InterNodeGrpcServer implements AutoCloseable {
                 .build();
         return CredentialCheckingNegotiator.addTo(
                 certificates, credential, new UnverifiedConnectionLimiter(MAX_UNVERIFIED_CONNECTIONS));
-    }
-
-    /** Returns the address for the gateway of this process; empty unless the server runs. */
-    public Optional<InetSocketAddress> localAddress() {
-        return Optional.ofNullable(server)
-                .filter(started -> !started.isShutdown())
-                .map(started -> new InetSocketAddress(InetAddress.getLoopbackAddress(), started.getPort()));
     }
 
     /** Completes calls in progress. */

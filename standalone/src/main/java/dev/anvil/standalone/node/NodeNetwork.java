@@ -6,7 +6,6 @@ import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
-import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.setting.SecretKind;
@@ -61,9 +60,9 @@ public record NodeNetwork(
     /** In a network, other nodes call the services of this one through a single port. */
     public void listen(UpSettings settings) throws IOException {
         if (settings.separateNodePort().isPresent()) {
-            server.start(settings.separateNodePort().get(), tls);
+            var _ = server.start(settings.separateNodePort().get(), tls.orElseThrow());
         } else if (settings.network().isPresent()) {
-            server.start(new HostPort("127.0.0.1", 0), Optional.empty());
+            server.startBehindGateway();
             server.standInForGateway(settings.api(), tls.orElseThrow());
         }
     }

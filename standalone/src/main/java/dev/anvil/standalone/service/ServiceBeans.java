@@ -9,7 +9,7 @@ import static dev.anvil.standalone.service.RunningService.register;
 import dev.anvil.gateway.admin.NodeInviter;
 import dev.anvil.gateway.backend.cluster.CatalogueMemberCount;
 import dev.anvil.gateway.protocol.http.ReadinessCondition;
-import dev.anvil.gateway.protocol.http.oneport.InterNodeRelayTarget;
+import dev.anvil.gateway.protocol.http.oneport.InterNodePort;
 import dev.anvil.gateway.protocol.http.oneport.LocalPlaintext;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.postgres.database.InstanceDatabases;
@@ -129,10 +129,10 @@ record ServiceBeans(
                 register(
                         context,
                         "nodePort",
-                        InterNodeRelayTarget.class,
-                        () -> new InterNodeRelayTarget(
+                        InterNodePort.class,
+                        () -> new InterNodePort(
                                 network.tls().orElseThrow(),
-                                network.server()::localAddress,
+                                network.server()::accept,
                                 network.server()::releaseGatewayPort));
             }
             Invitations invitations = new Invitations(settings.folder());

@@ -48,6 +48,8 @@ class InterNodeGrpcServerTest {
     private final InterNodeGrpcServer server =
             new InterNodeGrpcServer(new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()));
 
+    private InetSocketAddress listening;
+
     private static final class View extends MembershipServiceGrpc.MembershipServiceImplBase {
         @Override
         public void getView(GetViewRequest request, StreamObserver<ClusterView> observer) {
@@ -59,7 +61,7 @@ class InterNodeGrpcServerTest {
     @BeforeEach
     void start() throws IOException {
         server.add(List.of(new View().bindService(), new FailoverGrpcService().bindService()));
-        server.start(new HostPort("127.0.0.1", 0), Optional.of(ClusterCertificates.following(ofServer)));
+        listening = server.start(new HostPort("127.0.0.1", 0), ClusterCertificates.following(ofServer));
     }
 
     @AfterEach
@@ -72,8 +74,7 @@ class InterNodeGrpcServerTest {
     }
 
     private String regionWith(Optional<ClusterTls> tls) {
-        HostPort address =
-                new HostPort("127.0.0.1", server.localAddress().orElseThrow().getPort());
+        HostPort address = new HostPort("127.0.0.1", listening.getPort());
         ManagedChannel channel = new ServiceChannelFactory(
                         new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()),
                         new InProcessServers(),
@@ -93,13 +94,10 @@ class InterNodeGrpcServerTest {
         assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
     }
 
-    /** Behind the gateway, the server has no TLS, so a user of the machine gets as far as this client. */
     @Test
     void callsAboutTheCatalogueWithoutTheSecretEndBeforeTheirFirstMessage() {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(
-                        "127.0.0.1",
-                        server.localAddress().orElseThrow().getPort(),
-                        certificate(SECRET).clientCredentials())
+                        "127.0.0.1", listening.getPort(), certificate(SECRET).clientCredentials())
                 .overrideAuthority(ClusterTls.NAME)
                 .build();
         try {
@@ -136,11 +134,10 @@ class InterNodeGrpcServerTest {
 
     @Test
     void connectionsWithoutAHandshakeAreLimited() throws IOException {
-        InetSocketAddress address = server.localAddress().orElseThrow();
         List<Socket> silent = new ArrayList<>();
         try {
             for (int i = 0; i < 2 * InterNodeGrpcServer.MAX_UNVERIFIED_CONNECTIONS; i++) {
-                silent.add(new Socket(address.getAddress(), address.getPort()));
+                silent.add(new Socket(listening.getAddress(), listening.getPort()));
             }
             // Less than the time after which Netty ends a handshake.
             silent.getFirst().setSoTimeout(8_000);

@@ -138,8 +138,8 @@ public final class ServiceChannelFactory {
             throw new IllegalArgumentException(
                     "a channel has 1 to " + MAX_ADDRESSES + " addresses, not " + addresses.size());
         }
-        ChannelCredentials credentials =
-                tls.map(ClusterTls::clientCredentials).orElseGet(InsecureChannelCredentials::create);
+        ChannelCredentials credentials = BulkTransferTuner.addTo(
+                tls.map(ClusterTls::clientCredentials).orElseGet(InsecureChannelCredentials::create));
         Optional<Supplier<List<HostPort>>> alias = inProcess.findAlias(addresses.getFirst());
         NettyChannelBuilder builder = addresses.size() == 1 && alias.isEmpty()
                 ? NettyChannelBuilder.forAddress(

@@ -1,5 +1,6 @@
 package dev.anvil.runtime.port;
 
+import dev.anvil.runtime.channel.BulkTransferTuner;
 import dev.anvil.runtime.credential.ServiceCredential;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -40,6 +41,8 @@ public final class CredentialCheckingNegotiator implements ProtocolNegotiator {
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+        // Behind the check, so that only verified callers get its larger buffers.
+        BulkTransferTuner.addTo(grpc);
         grpc.decoder()
                 .frameListener(new CredentialCheckingFrameListener(
                         grpc.decoder().frameListener(), grpc, credential, unverified));

@@ -2,17 +2,20 @@ package dev.anvil.gateway.protocol.http.oneport;
 
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
@@ -31,21 +34,21 @@ final class NodeConnectionAcceptor {
     private static final HandshakeThreads THREAD = new HandshakeThreads("node-handshakes", 1, MAX_HANDSHAKES);
 
     private final SslContext context;
-    private final Supplier<Optional<InetSocketAddress>> server;
+    private final Consumer<Channel> server;
     private final UnverifiedConnectionLimiter handshakes = new UnverifiedConnectionLimiter(MAX_HANDSHAKES);
 
-    NodeConnectionAcceptor(InterNodeRelayTarget relayTarget) {
+    NodeConnectionAcceptor(InterNodePort nodePort) {
         try {
             this.context = GrpcSslContexts.configure(SslContextBuilder.forServer(
-                            relayTarget.tls().managers().getKeyManagerFactory()))
+                            nodePort.tls().managers().getKeyManagerFactory()))
                     .option(OpenSslContextOption.GROUPS, KEY_EXCHANGES)
-                    .trustManager(relayTarget.tls().managers().getTrustManagerFactory())
+                    .trustManager(nodePort.tls().managers().getTrustManagerFactory())
                     .clientAuth(ClientAuth.REQUIRE)
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("invalid certificate for connections between nodes", e);
         }
-        this.server = relayTarget.server();
+        this.server = nodePort.server();
     }
 
     /** Returns the handler for a new connection, which is closed if the client has no certificate of the cluster. */
@@ -68,13 +71,21 @@ final class NodeConnectionAcceptor {
         return handler;
     }
 
-    /** Relays a connection after its handshake. Other nodes connect again until this one has started. */
-    void relay(Channel client, ProtocolDetector detector) {
-        server.get()
-                .ifPresentOrElse(
-                        address -> new ConnectionRelay(
-                                        _ -> TomcatConnectionFactory.connect(client, address, RelayHandler.to(client)))
-                                .start(client, detector),
-                        client::close);
+    /** Gives a connection to the server for other nodes, after its handshake. */
+    void handOver(Channel client, ByteBuf received) {
+        ChannelPipeline pipeline = client.pipeline();
+        ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+        while (pipeline.lastContext() != tls) {
+            pipeline.removeLast();
+        }
+        server.accept(client);
+        pipeline.addLast(new ChannelOutboundHandlerAdapter() {
+            /** A gateway that stops must not wait for the streams of other nodes, which never end. */
+            @Override
+            public void close(ChannelHandlerContext context, ChannelPromise promise) {
+                tls.close(promise);
+            }
+        });
+        tls.fireChannelRead(received);
     }
 }

@@ -88,7 +88,7 @@ class OnePortConfiguration {
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
             OnePortMemoryLimits memory,
-            ObjectProvider<InterNodeRelayTarget> nodePort,
+            ObjectProvider<InterNodePort> nodePort,
             SslBundles bundles,
             ObjectProvider<LocalPlaintext> localPlaintext,
             GrpcServiceDiscoverer services,
@@ -141,7 +141,7 @@ class OnePortConfiguration {
     GrpcServerLifecycle grpcServerLifecycle(
             NettyGrpcServerFactory factory,
             ApplicationEventPublisher publisher,
-            ObjectProvider<InterNodeRelayTarget> nodePort) {
+            ObjectProvider<InterNodePort> nodePort) {
         return new OnePortGrpcServerLifecycle(
                 factory,
                 SHUTDOWN_GRACE_PERIOD,

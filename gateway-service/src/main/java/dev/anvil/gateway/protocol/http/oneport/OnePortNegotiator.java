@@ -35,7 +35,7 @@ final class OnePortNegotiator implements ProtocolNegotiator {
 
     OnePortNegotiator(
             TomcatConnectionFactory tomcatConnections,
-            Optional<InterNodeRelayTarget> nodePort,
+            Optional<InterNodePort> nodePort,
             OnePortTls tls,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,

@@ -128,13 +128,13 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         context.pipeline().fireChannelReadComplete();
     }
 
-    /** This handler keeps the data of another node until the relay is connected. */
+    /** This handler keeps the data of another node until its handshake is complete. */
     private SslHandler nodeHandler(ChannelHandlerContext context, OnePortConnectionLimiter.Connection accepted) {
         detected = true;
         NodeConnectionAcceptor otherNodes = nodes.orElseThrow();
         return otherNodes.newHandler(context.alloc(), context.channel(), () -> {
             accepted.markBusy();
-            otherNodes.relay(context.channel(), this);
+            otherNodes.handOver(context.channel(), takeReceived());
         });
     }
 
