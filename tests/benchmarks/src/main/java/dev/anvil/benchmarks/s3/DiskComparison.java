@@ -223,7 +223,8 @@ final class DiskComparison {
         private void measureSlowDisk() throws IOException, InterruptedException {
             WorkloadRunner puts = bucket("1 MiB", CLIENTS, UNLIMITED_KEYS, plan.duration());
             WorkloadRunner meanwhile = bucket("256 KiB", 4, UNLIMITED_KEYS, TIME_TO_ADAPT);
-            puts.run(Workload.put);
+            // A usual rate from before the warm-up would make the share too high.
+            meanwhile.run(Workload.put);
             ProcessorUse use = new ProcessorUse(proc, store);
             WorkloadResult usual = measure("PUT 1 MiB, 16 clients", () -> puts.run(Workload.put));
             models.get(plainDisk()).setSlowdown(SLOW_DISK_FACTOR * plan.slowdown());
