@@ -197,7 +197,11 @@ final class AnvilProcess implements StoreProcess {
         }
     }
 
+    /** Takes up the empty folder of a failed drive. Without a disk of its own, that drive must be released first. */
     void addDrive(Path drive) throws IOException, InterruptedException {
+        if (separateDrives.isEmpty()) {
+            run(Map.of(), command, "admin", "drives", "replace", drive.toString(), "--data", folder.toString());
+        }
         run(Map.of(), command, "admin", "drives", "add", drive.toString(), "--data", folder.toString());
     }
 

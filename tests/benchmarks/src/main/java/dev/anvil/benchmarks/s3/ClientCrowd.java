@@ -79,6 +79,8 @@ final class ClientCrowd {
             HttpConnection connection = arrive(socket);
             arrived.await();
             if (kind == Kind.BURST) {
+                // Otherwise the store could still have many of the connections in the backlog of the kernel.
+                Thread.sleep(duration.dividedBy(8));
                 long began = System.nanoTime();
                 session.sendOn(connection, "GET", SMALL_KEY, null);
                 burstMicros.recordValue((System.nanoTime() - began) / 1_000);
