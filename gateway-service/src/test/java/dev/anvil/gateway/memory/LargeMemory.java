@@ -1,5 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.memory;
 
+import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -7,6 +9,10 @@ import dev.anvil.runtime.memory.MemoryBudget;
 /** Memory whose limits do not matter for a test. */
 public final class LargeMemory {
     private LargeMemory() {}
+
+    public static ClientMemory withPlaces(int places) {
+        return new ClientMemory(1 << 30, places, places);
+    }
 
     public static MemoryAccount account() {
         return new MemoryBudget(1 << 30, 1 << 30).openShare("test", MemoryArea.HEAP, 10);

@@ -1,4 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.memory;
+
+import static dev.anvil.gateway.memory.LargeMemory.withPlaces;
 
 import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
@@ -114,7 +117,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final MemoryUploads uploads = new MemoryUploads(objects, 0);
     public final MemoryStagingBuckets staging = new MemoryStagingBuckets(buckets, objects);
     public final List<ShardDamage> damages = new CopyOnWriteArrayList<>();
-    public final BodyBufferPool blocks = new BodyBufferPool();
+    public final BodyBufferPool blocks = new BodyBufferPool(24 << 20);
     public final MemoryMetadata metadata = new MemoryMetadata();
     public final UsageReader usage = new UsageReader(metadata.channel);
     private final QuotaGuard quotas = new QuotaGuard(usage, System::nanoTime);
@@ -192,7 +195,8 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(InstantSource.class, () -> clock);
         context.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
-        context.registerBean(Admission.class, () -> new Admission(64, Duration.ofSeconds(10), MinRate.NONE));
+        context.registerBean(
+                Admission.class, () -> new Admission(withPlaces(64), 1_000, Duration.ofSeconds(10), MinRate.NONE));
         context.registerBean(
                 EventTargets.class,
                 () -> new EventTargets(

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
@@ -52,6 +53,21 @@ public final class BlobReader {
                 }
             }
         }
+    }
+
+    /** Reads the first units one at a time and without reading ahead, for a sink that is likely to end the read. */
+    public void read(BlobLayout blob, ByteRange range, int singleUnits, BlobSink sink, DamageListener damage)
+            throws IOException {
+        StripeLayout stripes = StripeLayout.of(blob);
+        long from = range.offset();
+        for (int i = 0; i < singleUnits && from < range.end(); i++) {
+            int stripe = stripes.stripeAt(from);
+            int unitLength = stripes.unitLength(stripe);
+            long length = Math.min(range.end() - from, unitLength - (from - stripes.startOf(stripe)) % unitLength);
+            read(blob, new ByteRange(from, length), sink, damage);
+            from += length;
+        }
+        read(blob, new ByteRange(from, range.end() - from), sink, damage);
     }
 
     /** Returns all data positions, or only those that the range needs if it lies within one stripe. */

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.blob;
 
 import dev.anvil.erasure.ErasureCoder;
@@ -54,7 +55,7 @@ final class BlobWrite implements AutoCloseable {
     private final List<SlotWrite> slots = new ArrayList<>();
 
     private final SingleConsumerQueue<SlotWrite> answers = new SingleConsumerQueue<>();
-    private final byte[] parity;
+    private final int unitBytes;
 
     private long length;
     private int sealed;
@@ -71,12 +72,14 @@ final class BlobWrite implements AutoCloseable {
             BlobIoContext context,
             BlobId blob,
             WritePlan plan,
+            int unitBytes,
             int attempt,
             boolean repeatable,
             Supervisor supervisor) {
         this.context = context;
         this.blob = blob;
         this.scheme = plan.scheme();
+        this.unitBytes = unitBytes;
         this.repeatable = repeatable;
         this.supervisor = supervisor;
         this.coder = context.coding().coder(scheme.data(), scheme.parity());
@@ -87,10 +90,6 @@ final class BlobWrite implements AutoCloseable {
             slots.add(new SlotWrite(context, index, new ShardPlacement(drive, shard), patience, answers));
         }
         forEachSlot(SlotWrite::open);
-        // With copies, the parity units are the data itself.
-        this.parity = scheme.isCopies()
-                ? new byte[0]
-                : context.buffers().acquire(scheme.parity() * context.settings().unitBytes());
     }
 
     /** Sends the whole stripes among these bytes, and moves the rest to the front. Returns the length of the rest. */
@@ -150,7 +149,7 @@ final class BlobWrite implements AutoCloseable {
     }
 
     private int stripeBytes() {
-        return scheme.data() * context.settings().unitBytes();
+        return scheme.data() * unitBytes;
     }
 
     private int sendWholeStripes(byte[] data, int count) {
@@ -165,11 +164,14 @@ final class BlobWrite implements AutoCloseable {
         length += bytes;
         int unitLength = StripeLayout.unitLength(bytes, scheme.data());
         Arrays.fill(data, offset + bytes, offset + unitLength * scheme.data(), (byte) 0);
-        UnitBuffer[] stripe = encode(data, offset, unitLength);
+        // With copies, the parity units are the data itself.
+        byte[] parity = scheme.isCopies() ? new byte[0] : context.buffers().acquire(scheme.parity() * unitBytes);
+        UnitBuffer[] stripe = encode(data, offset, unitLength, parity);
         forEachSlot(slot -> slot.append(stripe[slot.index()], unitLength, last));
+        context.buffers().release(parity);
     }
 
-    private UnitBuffer[] encode(byte[] data, int offset, int unitLength) {
+    private UnitBuffer[] encode(byte[] data, int offset, int unitLength, byte[] parity) {
         UnitBuffer[] stripe = new UnitBuffer[scheme.shards()];
         for (int slot = 0; slot < stripe.length; slot++) {
             if (slot < scheme.data()) {
@@ -258,7 +260,7 @@ final class BlobWrite implements AutoCloseable {
         Map<Integer, ShardPlacement> shards = new HashMap<>();
         slots.forEach(slot -> shards.put(slot.index(), slot.placement()));
         kept = true;
-        return new BlobLayout(blob, length, scheme, context.settings().unitBytes(), shards);
+        return new BlobLayout(blob, length, scheme, unitBytes, shards);
     }
 
     /** Deletes the shards unless they were kept. */
@@ -267,6 +269,5 @@ final class BlobWrite implements AutoCloseable {
         if (!kept) {
             slots.forEach(SlotWrite::discard);
         }
-        context.buffers().release(parity);
     }
 }

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
@@ -48,15 +49,24 @@ public final class BlobWriter {
      * @param blob a new id that is used for this call only, because the shard ids are derived from it
      * @param drives distinct drives, best first; {@link WritePlan} chooses among them, and may narrow the scheme
      * @param minNodes the write fails unless this many nodes have shards
+     * @param maxStripeBytes limits the memory while the write waits for the body, at the price of smaller units; more
+     *     than the threshold for small objects
      * @throws IOException from reading the body; the blob is abandoned
      * @throws TooFewDrivesException if fewer drives than the write quorum accepted their shards
      */
-    public BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int minNodes, InputStream body)
+    public BlobLayout write(
+            BlobId blob,
+            RedundancyScheme scheme,
+            List<DriveId> drives,
+            int minNodes,
+            int maxStripeBytes,
+            InputStream body)
             throws IOException {
         if (new HashSet<>(drives).size() != drives.size()) {
             throw new IllegalArgumentException("duplicate drive for blob " + blob + ": " + drives);
         }
-        int stripeBytes = scheme.data() * context.settings().unitBytes();
+        int unitBytes = Math.min(context.settings().unitBytes(), maxStripeBytes / scheme.data() / 1024 * 1024);
+        int stripeBytes = scheme.data() * unitBytes;
         // A small body does not get the memory for a stripe.
         int firstBytes = Math.min(context.settings().smallBytes() + 1, stripeBytes);
         byte[] data = context.buffers().acquire(firstBytes);
@@ -72,8 +82,8 @@ public final class BlobWriter {
             int maxLength = count < stripeBytes ? count : Integer.MAX_VALUE;
             WriteAttempts attempts = new WriteAttempts(context, blob, scheme, drives, minNodes, maxLength);
             BlobLayout written = count < stripeBytes
-                    ? writeFromMemory(attempts, data, count)
-                    : strengthen(attempts, writeFromStream(attempts, data, stripeBytes, body));
+                    ? writeFromMemory(attempts, unitBytes, data, count)
+                    : strengthen(attempts, writeFromStream(attempts, unitBytes, data, stripeBytes, body));
             context.statistics()
                     .add(
                             Event.MISSING_SHARD,
@@ -87,12 +97,12 @@ public final class BlobWriter {
     /** Writes a blob whose shards may all lie on one node. */
     public BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, InputStream body)
             throws IOException {
-        return write(blob, scheme, drives, 1, body);
+        return write(blob, scheme, drives, 1, Integer.MAX_VALUE, body);
     }
 
-    private static BlobLayout writeFromMemory(WriteAttempts attempts, byte[] data, int count) {
+    private static BlobLayout writeFromMemory(WriteAttempts attempts, int unitBytes, byte[] data, int count) {
         while (true) {
-            try (BlobWrite write = attempts.begin(true)) {
+            try (BlobWrite write = attempts.begin(true, unitBytes)) {
                 write.finish(data, count);
                 WritePlan achieved = write.remaining();
                 if (!attempts.shouldRepeat(achieved)) {
@@ -104,9 +114,9 @@ public final class BlobWriter {
     }
 
     /** The array is filled with the beginning of the body. The result can be read, but may have no spare shard. */
-    private static BlobLayout writeFromStream(WriteAttempts attempts, byte[] data, int capacity, InputStream body)
-            throws IOException {
-        try (BlobWrite write = attempts.begin(false)) {
+    private static BlobLayout writeFromStream(
+            WriteAttempts attempts, int unitBytes, byte[] data, int capacity, InputStream body) throws IOException {
+        try (BlobWrite write = attempts.begin(false, unitBytes)) {
             int count = capacity;
             while (count == capacity) {
                 int rest = write.writeStripes(data, count);
@@ -157,7 +167,7 @@ public final class BlobWriter {
 
     /** Returns the better one of the source and its copy, and deletes the other. */
     private BlobLayout copyIfBetter(WriteAttempts attempts, BlobLayout source) {
-        try (BlobWrite write = attempts.begin(true)) {
+        try (BlobWrite write = attempts.begin(true, context.settings().unitBytes())) {
             // The catalogue does not know these shards, so their damage cannot be reported.
             write.copy(source, reader, _ -> {});
             if (!attempts.isBetter(write.remaining(), planOf(source))) {

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.blob;
 
 import dev.anvil.model.BlobId;
@@ -49,7 +50,8 @@ final class StripedRewriter implements BlobRewriter {
         BlobId newIds = BlobId.create(clock.instant());
         WritePlan plan = new WritePlan(scheme, drives);
         AllShards all = new AllShards();
-        try (BlobWrite write = new BlobWrite(context, newIds, plan, 0, true, all)) {
+        try (BlobWrite write =
+                new BlobWrite(context, newIds, plan, context.settings().unitBytes(), 0, true, all)) {
             all.require(write.remaining());
             write.copy(blob, reader, damage);
             all.require(write.remaining());

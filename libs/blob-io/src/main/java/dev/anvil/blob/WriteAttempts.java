@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
@@ -62,7 +63,7 @@ final class WriteAttempts implements BlobWrite.Supervisor {
      *
      * @param repeatable whether the caller has the content without reading it from the shards of this attempt
      */
-    BlobWrite begin(boolean repeatable) {
+    BlobWrite begin(boolean repeatable, int unitBytes) {
         while (true) {
             WritePlan plan = planFor(working());
             if (!isSufficient(plan)) {
@@ -74,7 +75,7 @@ final class WriteAttempts implements BlobWrite.Supervisor {
             if (attempts == 1) {
                 context.statistics().add(Event.REPEATED_WRITE, 1);
             }
-            BlobWrite write = new BlobWrite(context, blob, plan, attempts++, repeatable, this);
+            BlobWrite write = new BlobWrite(context, blob, plan, unitBytes, attempts++, repeatable, this);
             WritePlan opened = write.remaining();
             boolean repeat = shouldRepeat(opened);
             if (!repeat && isSufficient(opened)) {

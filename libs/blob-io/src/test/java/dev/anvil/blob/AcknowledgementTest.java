@@ -355,7 +355,13 @@ final class AcknowledgementTest extends OnFakeDrives {
     private BlobLayout put(int length, RedundancyScheme scheme) throws IOException {
         byte[] body = bytes(length);
         BlobLayout blob = blobs.writer()
-                .write(BlobId.create(CLOCK.instant()), scheme, all, minNodes, new ByteArrayInputStream(body));
+                .write(
+                        BlobId.create(CLOCK.instant()),
+                        scheme,
+                        all,
+                        minNodes,
+                        Integer.MAX_VALUE,
+                        new ByteArrayInputStream(body));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         blobs.reader().read(blob, ByteRange.whole(length), BlobSink.to(content), damages::add);
         assertThat(content.toByteArray()).isEqualTo(body);

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -78,6 +80,28 @@ final class BlobIoTest extends OnFakeDrives {
     }
 
     /** One request can write several small blobs at once, within the memory of one large upload. */
+    @Test
+    void smallStripesAreReadUnitByUnit() throws IOException {
+        for (int length : new int[] {SMALL, UNIT - 1, UNIT, 9 * UNIT + 17}) {
+            byte[] body = bytes(length);
+            BlobLayout blob = io.writer()
+                    .write(
+                            BlobId.create(CLOCK.instant()),
+                            FOUR_TWO,
+                            drives.add(6),
+                            1,
+                            UNIT,
+                            new ByteArrayInputStream(body));
+            assertThat(blob.unitBytes()).isEqualTo(UNIT / 4);
+
+            for (int singleUnits : new int[] {3, 100}) {
+                ByteArrayOutputStream out = new ByteArrayOutputStream();
+                io.reader().read(blob, new ByteRange(5, length - 5), singleUnits, BlobSink.to(out), damages::add);
+                assertThat(out.toByteArray()).isEqualTo(Arrays.copyOfRange(body, 5, length));
+            }
+        }
+    }
+
     @Test
     void smallBlobNeedsNoBufferForAStripe() throws IOException {
         write(FOUR_TWO, drives.add(6), bytes(SMALL));

@@ -31,7 +31,7 @@ class DriveConfiguration {
 
     @Bean
     RunBuffers runBuffers(MemoryBudget memory) {
-        MemoryAccount account = memory.openShare("write-runs", MemoryArea.DIRECT, 4);
+        MemoryAccount account = memory.openShare("write-runs", MemoryArea.DIRECT, 38);
         RunBuffers buffers = new RunBuffers(account.maxBytes());
         account.countOutside(buffers::usedBytes);
         account.whenIdle(buffers::dropUnused);

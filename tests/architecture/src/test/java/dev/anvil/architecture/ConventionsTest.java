@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
@@ -63,6 +64,7 @@ class ConventionsTest {
             Map.entry("TargetClients", "targets that administrators define"),
             Map.entry("DigestThread", "included in the memory of a request"),
             Map.entry("BodyBufferPool", "its configuration opens the account idle-body-buffers"),
+            Map.entry("TlsChannel", "a pool of 64 buffers for one record each"),
             Map.entry("ContentPipe", "included in the memory of a request"),
             Map.entry("GrpcUploadInputStream", "included in the memory of a request"),
             Map.entry("GrpcShardDamageReporter", "ids of shards"),

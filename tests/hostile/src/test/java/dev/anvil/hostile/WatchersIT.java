@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -148,7 +149,7 @@ class WatchersIT {
                 awaitWatchers(up, calls.size());
             }
             long used = Footprint.heapMiB(process) - before;
-            long reserved = metric(up, "anvil_memory_account_used_bytes{account=\"watchers\"") >> 20;
+            long reserved = metric(up, "anvil_memory_account_used_bytes{account=\"requests\"") >> 20;
             awaitWatchers(up, calls.size());
             put(s3, "watched", "new");
 
@@ -190,7 +191,7 @@ class WatchersIT {
                         () -> assertThat(metric(up, "anvil_feed_watchers")).isEqualTo(count));
     }
 
-    private static long metric(Instance up, String beginning) throws IOException {
+    static long metric(Instance up, String beginning) throws IOException {
         try (InputStream in = URI.create(up.value("ANVIL_MANAGEMENT") + "/actuator/prometheus")
                 .toURL()
                 .openStream()) {

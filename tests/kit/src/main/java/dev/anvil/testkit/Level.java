@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.testkit;
 
 import java.util.Arrays;
@@ -45,6 +46,7 @@ public enum Level {
     BROKERS("notifications to Kafka, NATS and RabbitMQ"),
     UPGRADES("rolling restarts, and an upgrade from an earlier version"),
     ATTACKS("the fuzzer, and long attacks", "-Danvil.fuzz.seconds=480", "-Danvil.hostile.seconds=300"),
+    CROWDS("thousands of idle, slow and simultaneous clients", "-Danvil.test.jvm="),
     LATENCY("the response times of tests that check only their answers before a merge"),
     APPLICATIONS("all real programs", "-Danvil.applications=all"),
     PACKAGES("the packages of a release, and its chart at an API server of Kubernetes"),

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import java.util.concurrent.ArrayBlockingQueue;
@@ -6,12 +7,13 @@ import java.util.concurrent.BlockingQueue;
 /** A pool of large buffers, because allocating and clearing them costs more than copying into them. */
 public final class BodyBufferPool {
     public static final int BLOCK_BYTES = 128 * 1024;
-    private static final int MAX_BLOCKS = 192;
+    private final BlockingQueue<byte[]> blocks;
+    private volatile long maxBlocks;
 
-    public static final long MAX_KEPT_BYTES = (long) MAX_BLOCKS * BLOCK_BYTES;
-
-    private final BlockingQueue<byte[]> blocks = new ArrayBlockingQueue<>(MAX_BLOCKS);
-    private volatile long maxBlocks = MAX_BLOCKS;
+    public BodyBufferPool(long maxKeptBytes) {
+        maxBlocks = maxKeptBytes / BLOCK_BYTES;
+        blocks = new ArrayBlockingQueue<>(Math.clamp(maxBlocks, 1, Integer.MAX_VALUE));
+    }
 
     byte[] acquire() {
         byte[] block = blocks.poll();
@@ -20,7 +22,7 @@ public final class BodyBufferPool {
 
     /** Returns whether the pool has kept the block, which it does not if it is full. */
     boolean release(byte[] block) {
-        return (maxBlocks >= MAX_BLOCKS || blocks.size() < maxBlocks) && blocks.offer(block);
+        return blocks.size() < maxBlocks && blocks.offer(block);
     }
 
     /** Changes how many bytes the pool keeps, and drops the blocks beyond it. */

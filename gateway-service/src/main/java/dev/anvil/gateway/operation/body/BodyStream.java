@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import dev.anvil.model.io.BulkInputStream;
@@ -12,4 +13,8 @@ public abstract class BodyStream extends BulkInputStream {
      * be committed before this method has returned.
      */
     public abstract BodyDigests digests();
+
+    public UploadPace pace() {
+        return UploadPace.NONE;
+    }
 }

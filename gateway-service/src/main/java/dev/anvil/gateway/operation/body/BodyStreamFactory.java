@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import dev.anvil.model.Checksum;
@@ -28,6 +29,6 @@ public final class BodyStreamFactory {
             InputStream bytes, Set<Checksum.Algorithm> computed, Function<List<Digest>, DigestPipeline> pipeline) {
         DeclaredDigests none = new DeclaredDigests(OptionalLong.empty(), new PayloadSigningMode.Unsigned(), null, null);
         RequiredBodyDigests digests = new RequiredBodyDigests(none, computed);
-        return new DigestVerifyingStream(bytes, none, digests, pipeline.apply(digests.all()));
+        return new DigestVerifyingStream(bytes, none, digests, pipeline.apply(digests.all()), UploadPace.NONE);
     }
 }

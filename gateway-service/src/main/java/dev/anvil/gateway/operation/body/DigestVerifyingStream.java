@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import dev.anvil.model.Checksum;
@@ -23,6 +24,7 @@ final class DigestVerifyingStream extends BodyStream {
     private final DeclaredDigests declared;
     private final RequiredBodyDigests digests;
     private final DigestPipeline pipeline;
+    private final UploadPace pace;
     private final InputStream source;
     private final @Nullable AwsChunkedStream chunked;
     private long count;
@@ -30,7 +32,12 @@ final class DigestVerifyingStream extends BodyStream {
     private @Nullable BodyDigests result;
 
     DigestVerifyingStream(
-            InputStream raw, DeclaredDigests declared, RequiredBodyDigests digests, DigestPipeline pipeline) {
+            InputStream raw,
+            DeclaredDigests declared,
+            RequiredBodyDigests digests,
+            DigestPipeline pipeline,
+            UploadPace pace) {
+        this.pace = pace;
         this.declared = declared;
         this.digests = digests;
         this.pipeline = pipeline;
@@ -73,6 +80,11 @@ final class DigestVerifyingStream extends BodyStream {
             throw new UncheckedIOException(e);
         }
         return Objects.requireNonNull(result);
+    }
+
+    @Override
+    public UploadPace pace() {
+        return pace;
     }
 
     @Override

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import dev.anvil.model.Checksum;
@@ -20,10 +21,13 @@ public final class FormUploadBody implements RequestBody, AutoCloseable {
     private final long maxLength;
     private final DeclaredDigests declared;
     private final BodyBufferPool pool;
+    private final UploadPace pace;
     private @Nullable DigestVerifyingStream opened;
 
     /** @param fields the fields of the form, which replace the headers of a put */
-    public FormUploadBody(InputStream file, long maxLength, RequestHeaders fields, BodyBufferPool pool) {
+    public FormUploadBody(
+            InputStream file, long maxLength, RequestHeaders fields, BodyBufferPool pool, UploadPace pace) {
+        this.pace = pace;
         this.file = file;
         this.maxLength = maxLength;
         DeclaredDigests fromFields = DeclaredDigests.parse(fields, new PayloadSigningMode.Unsigned());
@@ -45,7 +49,9 @@ public final class FormUploadBody implements RequestBody, AutoCloseable {
     @Override
     public BodyStream open(Set<Checksum.Algorithm> additional) {
         RequiredBodyDigests digests = new RequiredBodyDigests(declared, additional);
-        opened = new DigestVerifyingStream(file, declared, digests, new ParallelDigests(pool, digests.all()));
+        DigestPipeline pipeline =
+                pace.isCrowded() ? DigestPipeline.inline(digests.all()) : new ParallelDigests(pool, digests.all());
+        opened = new DigestVerifyingStream(file, declared, digests, pipeline, pace);
         return opened;
     }
 

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import dev.anvil.model.Checksum;
@@ -25,6 +26,10 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
     @FunctionalInterface
     public interface Source {
         InputStream open() throws IOException;
+
+        default UploadPace pace() {
+            return UploadPace.NONE;
+        }
     }
 
     private final Source source;
@@ -40,6 +45,11 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
         this.headers = headers;
         this.signingMode = signingMode;
         this.pool = pool;
+    }
+
+    @Override
+    public UploadPace pace() {
+        return source.pace();
     }
 
     @Override
@@ -142,11 +152,11 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
         requireUnopened();
         RequiredBodyDigests digests = new RequiredBodyDigests(declared, additional);
         List<Digest> all = digests.all();
-        boolean large = declared.length().orElse(0) >= MIN_PARALLEL_BYTES;
+        boolean large = declared.length().orElse(0) >= MIN_PARALLEL_BYTES && !pace().isCrowded();
         try {
             InputStream raw = source.open();
             DigestPipeline pipeline = large ? new ParallelDigests(pool, all) : DigestPipeline.inline(all);
-            opened = new DigestVerifyingStream(raw, declared, digests, pipeline);
+            opened = new DigestVerifyingStream(raw, declared, digests, pipeline, pace());
             return opened;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import dev.anvil.model.Checksum;
@@ -29,6 +30,10 @@ public interface RequestBody {
 
     /** Opens the raw body for forwarding, neither decoded nor verified. Can be called once. */
     FailureTrackingInputStream openRaw() throws IOException;
+
+    default UploadPace pace() {
+        return UploadPace.NONE;
+    }
 
     default BodyStream open() {
         return open(Set.of());

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.content;
 
 import dev.anvil.blob.BlobIo;
@@ -34,9 +35,8 @@ class ContentConfiguration {
     private static final int MAX_KEPT_BUFFERS_PERCENT = 20;
 
     @Bean
-    BufferPool bufferPool(ContentSettings settings, MemoryBudget memory) {
-        long maxBytes =
-                Math.min(settings.keptBuffers().toBytes(), memory.share(MemoryArea.HEAP, MAX_KEPT_BUFFERS_PERCENT));
+    BufferPool bufferPool(MemoryBudget memory) {
+        long maxBytes = memory.share(MemoryArea.HEAP, MAX_KEPT_BUFFERS_PERCENT);
         BufferPool pool = new BufferPool(maxBytes);
         var _ = memory.openBorrowing("idle-shard-buffers", maxBytes, pool::keptBytes, pool::limitTo);
         return pool;

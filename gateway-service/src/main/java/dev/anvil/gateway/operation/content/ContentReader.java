@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.content;
 
 import dev.anvil.blob.BlobReader;
@@ -28,6 +29,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,15 @@ public final class ContentReader {
 
     /** How often a read follows the shards of one blob. During a slow read, they can be rewritten and then moved. */
     private static final int MAX_LAYOUT_CHANGES = 4;
+
+    /** Smaller downloads are accepted without room for parking them. */
+    private static final int LARGE_BYTES = 1 << 20;
+
+    /** A client that was behind must take this many units in time before the gateway reads ahead for it again. */
+    private static final int SINGLE_UNITS = 16;
+
+    private static final int LAYOUT_BYTES = 1 << 10;
+    private static final int BLOB_OFFSET_BYTES = 24;
 
     private final BlobReader reader;
     private final ObjectCatalogue objects;
@@ -119,6 +130,12 @@ public final class ContentReader {
     public void read(ObjectVersion version, @Nullable DataKey key, ByteRange range, OutputStream out)
             throws IOException {
         Progress progress = new Progress(range, out);
+        if (out instanceof PacedOutput paced) {
+            if (range.length() > LARGE_BYTES) {
+                paced.requireRoom();
+            }
+            progress.paceBy(paced, layoutBytes(version));
+        }
         try (PinRenewer.RunningRead _ = pinRenewer.begin(version)) {
             for (PartLayout part : version.parts()) {
                 read(part, key, progress);
@@ -136,6 +153,12 @@ public final class ContentReader {
             throw new IllegalStateException("the blobs of " + version.key() + " end at byte " + progress.next
                     + ", but the range ends at byte " + progress.end);
         }
+    }
+
+    private static long layoutBytes(ObjectVersion version) {
+        long later = version.remainingBlobs().count();
+        return (version.parts().size() + Math.min(later, ObjectCatalogue.MAX_LAYOUTS)) * LAYOUT_BYTES
+                + later * BLOB_OFFSET_BYTES;
     }
 
     /** Returns the range of the version as a stream, which is read ahead. Closing the stream ends the read. */
@@ -197,17 +220,26 @@ public final class ContentReader {
 
     private void readRest(PartLayout part, BlobLayout blob, @Nullable DataKey key, Progress progress)
             throws IOException {
-        long from = Math.max(progress.next, part.offset());
+
         long to = Math.min(progress.end, part.offset() + EncryptedRanges.contentLength(blob, key != null));
-        if (from >= to) {
-            return;
+        for (long from = Math.max(progress.next, part.offset()); from < to; from = progress.next) {
+            try {
+                readSome(blob, key, new ByteRange(from - part.offset(), to - from), progress);
+                progress.singleUnits = 0;
+                return;
+            } catch (ClientIsBehind _) {
+                progress.awaitClient();
+            }
         }
-        ByteRange range = new ByteRange(from - part.offset(), to - from);
+    }
+
+    private void readSome(BlobLayout blob, @Nullable DataKey key, ByteRange range, Progress progress)
+            throws IOException {
         if (key == null) {
-            reader.read(blob, range, progress::write, damageListener);
+            reader.read(blob, range, progress.singleUnits, progress::write, damageListener);
         } else {
             DecryptingSink sink = key.decryptingSink(blob.blob(), blob.length(), range, progress::write);
-            reader.read(blob, sink.encryptedRange(), sink::write, damageListener);
+            reader.read(blob, sink.encryptedRange(), progress.singleUnits, sink::write, damageListener);
         }
     }
 
@@ -218,11 +250,24 @@ public final class ContentReader {
                 : Optional.empty();
     }
 
+    /** Ends the read of a blob, which releases its buffers and its calls to the drives. */
+    private static final class ClientIsBehind extends IOException {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
+        }
+    }
+
     /** The position of the next byte. */
     private static final class Progress {
         private final BlobSink out;
         private final long end;
         private long next;
+        private @Nullable PacedOutput paced;
+        private long heldBytes;
+        private int singleUnits;
 
         Progress(ByteRange range, OutputStream out) {
             this.out = BlobSink.to(out);
@@ -230,10 +275,25 @@ public final class ContentReader {
             this.end = range.end();
         }
 
+        void paceBy(PacedOutput output, long layoutBytes) {
+            paced = output;
+            heldBytes = layoutBytes;
+        }
+
         void write(ByteBuffer bytes) throws IOException {
             int length = bytes.remaining();
-            out.write(bytes);
+            if (paced == null) {
+                out.write(bytes);
+            } else if (!paced.offer(bytes)) {
+                next += length - bytes.remaining();
+                throw new ClientIsBehind();
+            }
             next += length;
+        }
+
+        void awaitClient() throws IOException {
+            Objects.requireNonNull(paced).awaitClient(heldBytes);
+            singleUnits = SINGLE_UNITS;
         }
     }
 }

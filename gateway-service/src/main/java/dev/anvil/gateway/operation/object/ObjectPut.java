@@ -1,5 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.object;
 
+import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.TooFewDrivesException;
 import dev.anvil.catalogue.CommittedVersion;
@@ -20,6 +22,7 @@ import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.backend.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.backend.cluster.HistorySpaceGuard;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
+import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.operation.body.BodyDigests;
 import dev.anvil.gateway.operation.body.BodyStream;
 import dev.anvil.gateway.operation.bucket.BucketEncryption;
@@ -67,6 +70,14 @@ import org.springframework.stereotype.Component;
 public final class ObjectPut {
     /** S3's limit for an object that is uploaded at once, and for a part. */
     public static final long MAX_BYTES = 5L << 30;
+
+    /** The stripe of an upload that begins while many slow ones fill the memory. */
+    private static final int CROWDED_STRIPE_BYTES = 128 << 10;
+
+    private static final int OPEN_SHARDS_BYTES = 16 << 10;
+
+    /** The buffers for encrypting a body, or for finding the file in a form. */
+    private static final int FILTER_BYTES = 200 << 10;
 
     /**
      * An object that may be written.
@@ -268,7 +279,12 @@ public final class ObjectPut {
         space.makeRoom(expectedBytes);
         try (BodyStream body = content.opener().apply(computed);
                 InputStream metered = quotas.meter(bucket, content.length().orElse(0), body)) {
-            BlobLayout blob = writeBlob(metered, expectedBytes, dataKey);
+            int stripeBytes =
+                    body.pace().isCrowded() && content.length().orElse(MAX_BYTES) > BlobIoSettings.DEFAULT.smallBytes()
+                            ? CROWDED_STRIPE_BYTES
+                            : Integer.MAX_VALUE;
+            body.pace().allowParking(heldBytes(content, body.pace().isCrowded(), dataKey != null));
+            BlobLayout blob = writeBlob(metered, expectedBytes, dataKey, stripeBytes);
             BodyDigests digests = blob == null ? body.digests() : verify(body, blob, dataKey != null);
             List<StoredChecksum> checksums = content.storedChecksums().stream()
                     .sorted()
@@ -284,9 +300,19 @@ public final class ObjectPut {
         }
     }
 
+    /** Returns the memory of an upload while it waits for its client. */
+    private long heldBytes(NewContent content, boolean crowded, boolean encrypted) {
+        int dataUnits =
+                views.current().schemeForWriting().map(RedundancyScheme::data).orElse(1);
+        long stripe = crowded
+                ? CROWDED_STRIPE_BYTES
+                : (long) dataUnits * BlobIoSettings.DEFAULT.unitBytes() + BodyBufferPool.BLOCK_BYTES;
+        return stripe + OPEN_SHARDS_BYTES + (encrypted ? FILTER_BYTES : 0) + (content.byForm() ? FILTER_BYTES : 0);
+    }
+
     /** Returns when the shards are durable. Empty content has no blob. */
-    private @Nullable BlobLayout writeBlob(InputStream body, long expectedBytes, @Nullable NewDataKey dataKey)
-            throws IOException {
+    private @Nullable BlobLayout writeBlob(
+            InputStream body, long expectedBytes, @Nullable NewDataKey dataKey, int maxStripeBytes) throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(new LimitedInputStream(
                 body,
                 MAX_BYTES,
@@ -304,7 +330,7 @@ public final class ObjectPut {
         List<DriveId> drives = view.drivesFor(blob);
         try {
             InputStream written = dataKey == null ? bytes : dataKey.key().encryptingStream(blob, bytes);
-            return blobs.write(blob, scheme, drives, view.minNodes(), written);
+            return blobs.write(blob, scheme, drives, view.minNodes(), maxStripeBytes, written);
         } catch (TooFewDrivesException e) {
             // The affected drives are named only in the log, because gRPC clients receive this message.
             throw e.isOutOfSpace() || view.isFull()

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.security.admission.MinRate;
@@ -8,7 +9,7 @@ import java.time.Duration;
  *
  * @param timeout how long a client may send nothing after connecting or during a request, and how long the head of a
  * request may take
- * @param maxConnections the maximum number of open connections on the S3 port
+ * @param maxConnections the maximum number of connections that the shared port relays to Tomcat
  * @param minRate the minimum rate of a response; at least one byte per second, so that unread responses end
  */
 public record ClientConnectionSettings(Duration timeout, int maxConnections, MinRate minRate) {

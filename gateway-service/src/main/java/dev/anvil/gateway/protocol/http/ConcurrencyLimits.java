@@ -1,58 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 
 /**
- * The maximum number of concurrent requests and connections, from the settings or else derived from the available
- * memory. Disconnected clients occupy both for a moment, so there may be more connections than clients.
+ * The limits for clients, from the settings or else derived from the memory and the limit of open files.
  *
- * @param requests the maximum number of requests, see {@code Admission}
- * @param connections the maximum number of open connections, see
- *     {@link dev.anvil.runtime.http.EvictingHttp11Protocol}
+ * @param bytes the size of the {@link ClientMemory}
+ * @param minRequests the places that remain beside any crowd
+ * @param requests the places without a crowd
+ * @param connections the connections of the S3 port
+ * @param relayed the connections from the shared port to Tomcat, which also need the buffers of the relay
  */
-record ConcurrencyLimits(int requests, int connections) {
-    /**
-     * The maximum memory of a request. An upload needs a stripe with its parity units and blocks that wait for their
-     * digests, and the largest documents need less.
-     */
-    static final long REQUEST_BYTES = 3 << 20;
+record ConcurrencyLimits(long bytes, int minRequests, int requests, int connections, int relayed) {
+    /** Tomcat's buffers and objects for a request, and its thread. {@code CrowdsIT} compares it with the heap. */
+    static final long OPEN_REQUEST_BYTES = 68 << 10;
 
-    /** The headers of a request and its response, in Tomcat and in the relay of HTTP/2. */
-    static final long CONNECTION_HEAP_BYTES = 112 << 10;
+    private static final long CONNECTION_BYTES = 3 << 10;
+    private static final long TLS_CONNECTION_BYTES = 10 << 10;
 
-    /** Every connection has two buffers outside of the heap, one for each direction. */
-    static final long CONNECTION_DIRECT_BYTES = 2 * TomcatCustomizer.BUFFER_BYTES;
+    private static final int PERCENT = 74;
+    /** What remains for all other purposes if the number of places is set. */
+    private static final int MIN_PERCENT_BESIDE_PLACES = 14;
 
     private static final int MIN_REQUESTS = 16;
-    private static final int MAX_REQUESTS = 256;
-    private static final int REQUESTS_PERCENT = 60;
-
     private static final int MIN_CONNECTIONS = 64;
-    private static final int MAX_CONNECTIONS = 8_192;
-    private static final int CONNECTIONS_HEAP_PERCENT = 12;
-    private static final int CONNECTIONS_DIRECT_PERCENT = 38;
+
+    /** The memory for clients that each relayed connection requires, in the heap and outside. */
+    private static final long HEAP_PER_RELAY = 950 << 10;
+
+    private static final long DIRECT_PER_RELAY = 768 << 10;
 
     /**
-     * @param ports the number of ports with this many connections
+     * @param maxFiles the limit of open files, of which the drives and the other ports need a part
      * @param maxRequests the setting, or 0
      * @param maxConnections the setting, or 0
      */
-    static ConcurrencyLimits of(MemoryBudget memory, int ports, int maxRequests, int maxConnections) {
-        long requests = memory.share(MemoryArea.HEAP, REQUESTS_PERCENT) / REQUEST_BYTES;
-        long connections = Math.min(
-                        memory.share(MemoryArea.HEAP, CONNECTIONS_HEAP_PERCENT) / CONNECTION_HEAP_BYTES,
-                        memory.share(MemoryArea.DIRECT, CONNECTIONS_DIRECT_PERCENT) / CONNECTION_DIRECT_BYTES)
-                / ports;
+    static ConcurrencyLimits of(MemoryBudget memory, boolean tls, long maxFiles, int maxRequests, int maxConnections) {
+        int minRequests = maxRequests > 0 ? maxRequests : MIN_REQUESTS;
+        long needed = minRequests * ClientMemory.PLACE_BYTES
+                + Math.max(
+                        memory.share(MemoryArea.HEAP, MIN_PERCENT_BESIDE_PLACES),
+                        2 * connectionBytes(tls) * maxConnections);
+        long bytes = Math.max(needed, memory.share(MemoryArea.HEAP, PERCENT));
+        int requests = maxRequests > 0
+                ? maxRequests
+                : Math.clamp(ClientMemory.placesIn(bytes), MIN_REQUESTS, Integer.MAX_VALUE);
+        long affordable =
+                Math.min((bytes - minRequests * ClientMemory.PLACE_BYTES) / 3 / connectionBytes(tls), maxFiles / 8 * 5);
+        int connections =
+                maxConnections > 0 ? maxConnections : Math.clamp(affordable, MIN_CONNECTIONS, Integer.MAX_VALUE);
+        long relayed = Math.min(
+                memory.share(MemoryArea.HEAP, 100) / HEAP_PER_RELAY,
+                memory.share(MemoryArea.DIRECT, 100) / DIRECT_PER_RELAY);
         return new ConcurrencyLimits(
-                maxRequests > 0 ? maxRequests : Math.clamp(requests, MIN_REQUESTS, MAX_REQUESTS),
-                maxConnections > 0 ? maxConnections : Math.clamp(connections, MIN_CONNECTIONS, MAX_CONNECTIONS));
+                bytes,
+                minRequests,
+                requests,
+                connections,
+                Math.clamp(Math.min(relayed, maxFiles / 32), Math.min(MIN_CONNECTIONS, connections), connections));
     }
 
-    /** Returns the part of a large heap that requests and connections leave of their shares, in percent. */
-    int unusedPercent(MemoryBudget memory, int ports) {
-        long used = requests * REQUEST_BYTES + CONNECTION_HEAP_BYTES * ports * connections;
-        long usedPercent = Math.ceilDiv(used * 100, Math.max(1, memory.share(MemoryArea.HEAP, 100)));
-        return Math.clamp(REQUESTS_PERCENT + CONNECTIONS_HEAP_PERCENT - usedPercent, 0, 100);
+    static long connectionBytes(boolean tls) {
+        return tls ? TLS_CONNECTION_BYTES : CONNECTION_BYTES;
+    }
+
+    /** S3 over HTTP/2 can use half of the relayed connections, so watchers and slow transfers get fewer of them. */
+    int relayWeight() {
+        return Math.toIntExact(3L * connections / 2 / relayed);
     }
 }

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.operation.body.HttpRequestBody;
@@ -64,14 +65,18 @@ final class GatewayServlet extends HttpServlet {
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        SlowTransferDetector transfer = admission.transfer(TomcatInternalsValve.connection(request)::shutdown);
-        HttpRequestState state =
-                new HttpRequestState(ids.next(), clients.addressOf(request), System.nanoTime(), transfer);
+        ClientChannel channel = TomcatInternalsValve.channel(request);
+        String client = clients.addressOf(request);
+        SlowTransferDetector transfer = channel.begin(
+                admission, TomcatInternalsValve.connection(request), TomcatInternalsValve.headBytes(request));
+        HttpRequestState state = new HttpRequestState(
+                ids.next(), client, System.nanoTime(), transfer, () -> ConnectionActivityValve.markAdmitted(request));
         setCommonHeaders(response, state);
         try (RequestIdContext.Scope _ = RequestIdContext.enter(state.id())) {
             try {
                 handle(request, response, state);
             } finally {
+                channel.end();
                 state.close();
                 recorder.record(state, request, state.loggedStatus(response.getStatus()));
             }
@@ -94,7 +99,7 @@ final class GatewayServlet extends HttpServlet {
         try {
             IncomingRequest incoming =
                     IncomingRequest.of(request, clients.schemeOf(request), state.client(), s3Processor.region());
-            HttpRequestBody.Source body = () -> new MinRateInputStream(request.getInputStream(), state.transfer());
+            HttpRequestBody.Source body = new RequestBodyInputStream(request, state);
             S3Response s3Response;
             if (websiteProcessor.accepts(incoming)) {
                 s3Response = websiteProcessor.process(incoming, state, body);
@@ -110,9 +115,7 @@ final class GatewayServlet extends HttpServlet {
             }
             closeIfBodyIsUnread(request, response, state);
             state.setResponse(s3Response);
-            if (state.isAdmitted()) {
-                ConnectionActivityValve.markAdmitted(request);
-            }
+
             writer.write(s3Response, state.responseHeaders());
         } catch (IOException | RuntimeException e) {
             S3ErrorException error = ExceptionConverter.toS3(e, state.id(), stopping.getAsBoolean());

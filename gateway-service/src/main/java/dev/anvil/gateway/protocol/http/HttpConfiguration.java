@@ -1,9 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import dev.anvil.gateway.backend.catalogue.RegionDirectory;
 import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.admission.WatcherLimits;
@@ -22,6 +25,7 @@ import dev.anvil.signature.Authenticator;
 import dev.anvil.signature.SigV2Setting;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -56,15 +60,24 @@ class HttpConfiguration {
 
     @Bean
     ConcurrencyLimits concurrencyLimits(HttpSettings settings, SslBundles bundles, MemoryBudget memory) {
+        long maxFiles = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                        && system.getMaxFileDescriptorCount() > 0
+                ? system.getMaxFileDescriptorCount()
+                : Integer.MAX_VALUE;
         return ConcurrencyLimits.of(
-                memory, TomcatCustomizer.ports(bundles), settings.maxRequests(), settings.maxConnections());
+                memory, TomcatCustomizer.usesTls(bundles), maxFiles, settings.maxRequests(), settings.maxConnections());
+    }
+
+    @Bean
+    ClientMemory clientMemory(ConcurrencyLimits limits) {
+        return new ClientMemory(limits.bytes(), limits.minRequests(), limits.requests());
     }
 
     @Bean
     BodyBufferPool bodyBufferPool(MemoryBudget memory) {
-        BodyBufferPool pool = new BodyBufferPool();
-        var _ = memory.openBorrowing(
-                "idle-body-buffers", BodyBufferPool.MAX_KEPT_BYTES, pool::keptBytes, pool::limitTo);
+        long maxBytes = memory.share(MemoryArea.HEAP, 8);
+        BodyBufferPool pool = new BodyBufferPool(maxBytes);
+        var _ = memory.openBorrowing("idle-body-buffers", maxBytes, pool::keptBytes, pool::limitTo);
         return pool;
     }
 
@@ -77,7 +90,7 @@ class HttpConfiguration {
     ClientConnectionSettings clientConnectionSettings(HttpSettings settings, ConcurrencyLimits limits) {
         return new ClientConnectionSettings(
                 settings.clientSilence(),
-                limits.connections(),
+                limits.relayed(),
                 new MinRate(Math.max(1, settings.clientMinRate()), settings.clientSilence()));
     }
 
@@ -122,10 +135,9 @@ class HttpConfiguration {
 
     @Bean
     Admission requestAdmission(
-            HttpSettings settings, ConcurrencyLimits limits, MemoryBudget memory, MeterRegistry meters) {
-        Admission admission = new Admission(limits.requests(), ADMISSION_TIMEOUT, settings.minRate());
-        memory.open("requests", MemoryArea.HEAP, limits.requests() * ConcurrencyLimits.REQUEST_BYTES)
-                .countOutside(() -> admission.placesInUse() * ConcurrencyLimits.REQUEST_BYTES);
+            HttpSettings settings, ConcurrencyLimits limits, ClientMemory memory, MeterRegistry meters) {
+        Admission admission = new Admission(memory, limits.connections(), ADMISSION_TIMEOUT, settings.minRate());
+        Gauge.builder("anvil.s3.requests.parked", admission, Admission::parked).register(meters);
         Gauge.builder("anvil.s3.requests.served", admission, Admission::placesInUse)
                 .register(meters);
         Gauge.builder("anvil.s3.requests.waiting", admission, Admission::waiting)
@@ -134,18 +146,10 @@ class HttpConfiguration {
         return admission;
     }
 
-    /**
-     * S3 over HTTP/2 can use half of the connections, so watchers get less than that. The shared port accepts more than
-     * four times as many busy connections as the port of S3.
-     */
+    /** The shared port accepts more than four times as many busy connections as it relays. */
     @Bean
-    WatcherLimits watcherLimits(
-            ConcurrencyLimits limits, SslBundles bundles, MemoryBudget memory, MeterRegistry meters) {
-        int percent = 2 + limits.unusedPercent(memory, TomcatCustomizer.ports(bundles));
-        WatcherLimits watchers = new WatcherLimits(
-                memory.openShare("watchers", MemoryArea.HEAP, percent),
-                limits.connections() / 3,
-                limits.connections() * 2);
+    WatcherLimits watcherLimits(ConcurrencyLimits limits, ClientMemory memory, MeterRegistry meters) {
+        WatcherLimits watchers = new WatcherLimits(memory, limits.connections() / 2, limits.relayed() * 2);
         Gauge.builder("anvil.feed.watchers", watchers, WatcherLimits::watchers).register(meters);
         return watchers;
     }

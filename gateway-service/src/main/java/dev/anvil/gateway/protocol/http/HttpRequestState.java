@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.catalogue.bucket.Bucket;
@@ -27,10 +28,13 @@ final class HttpRequestState implements AutoCloseable {
     /** The status that nginx uses for clients that close the connection early. */
     private static final int CLIENT_CLOSED_REQUEST = 499;
 
+    private static final int MAX_ERROR_BYTES = 256 << 10;
+
     private final String id;
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
+    private final Runnable onAdmitted;
     private Admission.@Nullable Place place;
     private WatcherLimits.@Nullable Reservation watcher;
     private long suspendedNanos;
@@ -50,7 +54,8 @@ final class HttpRequestState implements AutoCloseable {
     private boolean s3Control;
     private @Nullable Integer loggedStatus;
 
-    HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer) {
+    HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer, Runnable onAdmitted) {
+        this.onAdmitted = onAdmitted;
         this.id = id;
         this.client = client;
         this.startNanos = startNanos;
@@ -86,10 +91,12 @@ final class HttpRequestState implements AutoCloseable {
         boolean hasData = place != null;
         leave();
         place = switch (requester) {
-            case Caller.Anonymous _ -> admission.enterAnonymously(transfer);
+            case Caller.Anonymous _ ->
+                hasData ? admission.enterAnonymouslyWithData(transfer) : admission.enterAnonymously(transfer);
             case Caller.User user ->
                 hasData ? admission.enterWithData(user.id(), transfer) : admission.enter(user.id(), transfer);
         };
+        onAdmitted.run();
     }
 
     /** Waits for admission as a request that has not shown any right yet. */
@@ -106,7 +113,7 @@ final class HttpRequestState implements AutoCloseable {
             @Override
             public void suspend(WatcherLimits limits) {
                 if (watcher == null) {
-                    watcher = limits.reserveHttp(user);
+                    watcher = limits.reserveHttp(user, transfer.cost());
                 }
                 leave();
                 countSuspension();
@@ -116,7 +123,8 @@ final class HttpRequestState implements AutoCloseable {
             @Override
             public void resume() {
                 countSuspension();
-                awaitAdmission(admission, user);
+                leave();
+                place = admission.reenter(user.id(), transfer);
             }
         };
     }
@@ -144,7 +152,7 @@ final class HttpRequestState implements AutoCloseable {
     void reserveForResponse(long bytes) {
         if (place != null) {
             place.reserveForResponse(bytes);
-        } else if (bytes > TomcatCustomizer.BUFFER_BYTES) {
+        } else if (bytes > MAX_ERROR_BYTES) {
             throw new IllegalStateException("a request without a place has a response of " + bytes + " bytes");
         }
     }
@@ -305,8 +313,8 @@ final class HttpRequestState implements AutoCloseable {
         return loggedStatus == null ? status : loggedStatus;
     }
 
-    boolean isAdmitted() {
-        return place != null;
+    Admission.Place place() {
+        return Objects.requireNonNull(place, "content is transferred without a place");
     }
 
     boolean bodyWasRead() {

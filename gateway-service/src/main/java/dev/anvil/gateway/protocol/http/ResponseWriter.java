@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.protocol.s3.S3Response;
@@ -8,7 +9,6 @@ import dev.anvil.s3.xml.XmlWriter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ final class ResponseWriter {
             case S3Response.Body.Stream stream -> {
                 response.setContentLengthLong(stream.length());
                 if (!headRequest) {
-                    stream.writer().writeTo(new ResponseBodyOutputStream(request, response, transfer));
+                    stream.writer().writeTo(new ResponseBodyOutputStream(request, state));
                 }
             }
         }
@@ -120,16 +120,7 @@ final class ResponseWriter {
     private void send(ResponseBuffer document) throws IOException {
         transfer.responseStarted();
         for (byte[] chunk : document.chunks()) {
-            transfer.startWait();
-            try {
-                response.getOutputStream().write(chunk);
-            } finally {
-                transfer.endWait(chunk.length);
-            }
-            // Errors are small, and may be sent to a client that was too slow.
-            if (response.getStatus() < HttpServletResponse.SC_BAD_REQUEST && transfer.isTooSlow()) {
-                throw new SocketTimeoutException("the client reads the response too slowly");
-            }
+            response.getOutputStream().write(chunk);
         }
     }
 }

@@ -1,5 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import org.apache.coyote.ErrorState;
 import org.apache.coyote.Processor;
@@ -12,12 +14,28 @@ import org.jspecify.annotations.Nullable;
 public final class S3Http11Protocol extends EvictingHttp11Protocol {
     private static final int EXPECTATION_FAILED = 417;
 
+    /** Tomcat keeps three times as much for each request. Longer documents without a length are sent in chunks. */
+    private static final int SERVLET_BUFFER_BYTES = 2 << 10;
+
+    public S3Http11Protocol() {
+        super(new ClientEndpoint());
+    }
+
+    /** Must be called before the start. */
+    void chargeTo(ClientMemory memory, int weight) {
+        ((ClientEndpoint) getEndpoint()).chargeTo(memory, weight);
+    }
+
+    @Override
+    public int getDesiredBufferSize() {
+        return SERVLET_BUFFER_BYTES;
+    }
+
     @Override
     protected Processor createProcessor() {
-        int headerBytes = getMaxHttpResponseHeaderSize();
         return new FairProcessor() {
             {
-                S3HttpOutputBuffer.install(this, response, headerBytes);
+                S3HttpOutputBuffer.install(this, response);
             }
 
             /** Ignores unknown expectations. Tomcat uses the status 417 for nothing else. */

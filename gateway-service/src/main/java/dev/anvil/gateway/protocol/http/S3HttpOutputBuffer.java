@@ -1,87 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.apache.catalina.connector.ClientAbortException;
+import org.apache.coyote.ActionCode;
 import org.apache.coyote.Response;
 import org.apache.coyote.http11.Http11OutputBuffer;
 import org.apache.coyote.http11.Http11Processor;
 import org.apache.coyote.http11.HttpOutputBuffer;
 import org.apache.coyote.http11.OutputFilter;
 import org.apache.tomcat.util.buf.MessageBytes;
-import org.apache.tomcat.util.net.NioChannel;
 import org.springframework.http.HttpStatus;
 
 /**
  * Tomcat's output with two differences. Status lines have a reason phrase: boto3 and the AWS CLI do not recognize
- * {@code 100 Continue} without it, close the connection and never see why a request was refused. And large buffers are
- * written to the socket without a copy.
+ * {@code 100 Continue} without it, close the connection and never see why a request was refused. And it has no buffers
+ * between responses, because it writes to the {@link ClientChannel}.
  */
 final class S3HttpOutputBuffer extends Http11OutputBuffer {
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
+    /** The index of the note of a response that refers to its output. Tomcat uses the first indexes itself. */
+    private static final int NOTE = 20;
+
+    private StringBuilder head = new StringBuilder(0);
     private boolean continueSent;
 
-    private S3HttpOutputBuffer(Response response, int headerBytes) {
-        super(response, headerBytes);
-        outputStreamOutputBuffer = new SocketOutput(outputStreamOutputBuffer);
+    private S3HttpOutputBuffer(Response response) {
+        super(response, 0);
+        response.setNote(NOTE, this);
+        outputStreamOutputBuffer = new SocketOutput();
     }
 
-    /** Writes large buffers as far as the socket accepts them, and leaves it to Tomcat to wait for slow clients. */
-    private final class SocketOutput implements HttpOutputBuffer {
-        private static final int BLOCKING_WRITE_BYTES = 64 * 1024;
-
-        private final HttpOutputBuffer tomcat;
-
-        SocketOutput(HttpOutputBuffer tomcat) {
-            this.tomcat = tomcat;
+    static ClientChannel channelOf(Response response) throws IOException {
+        if (((S3HttpOutputBuffer) response.getNote(NOTE)).socketWrapper.getSocket() instanceof ClientChannel channel) {
+            return channel;
         }
+        throw new ClientAbortException("the connection is closed");
+    }
 
+    private final class SocketOutput implements HttpOutputBuffer {
         @Override
         public int doWrite(ByteBuffer chunk) throws IOException {
-            if (!chunk.isDirect() || chunk.remaining() < TomcatCustomizer.BUFFER_BYTES || hasDataToWrite()) {
-                return tomcat.doWrite(chunk);
-            }
             int length = chunk.remaining();
-            int end = chunk.limit();
-            while (chunk.hasRemaining()) {
-                // After a connection is closed, Tomcat uses the same object for another one.
-                NioChannel socket = (NioChannel) socketWrapper.getSocket();
-                int written = socket.getClass() == NioChannel.class ? socket.write(chunk) : 0;
-                byteCount += written;
-                if (written == 0) {
-                    chunk.limit(Math.min(end, chunk.position() + BLOCKING_WRITE_BYTES));
-                    int _ = tomcat.doWrite(chunk);
-                    tomcat.flush();
-                    chunk.limit(end);
-                }
+            try {
+                channelOf(response).append(chunk);
+            } catch (IOException e) {
+                response.action(ActionCode.CLOSE_NOW, e);
+                throw e;
             }
+            byteCount += length;
             return length;
         }
 
         @Override
         public long getBytesWritten() {
-            return tomcat.getBytesWritten();
+            return byteCount;
         }
 
         @Override
         public void flush() throws IOException {
-            tomcat.flush();
+            channelOf(response).flush();
         }
 
         @Override
         public void end() throws IOException {
-            tomcat.end();
+            flush();
         }
     }
 
     /** Tomcat has no API for replacing its output buffer (ADR 49). */
-    static void install(Http11Processor processor, Response response, int headerBytes) {
+    static void install(Http11Processor processor, Response response) {
         try {
             Field field = Http11Processor.class.getDeclaredField("outputBuffer");
             field.setAccessible(true);
-            S3HttpOutputBuffer replacement = new S3HttpOutputBuffer(response, headerBytes);
+            S3HttpOutputBuffer replacement = new S3HttpOutputBuffer(response);
             for (OutputFilter filter : ((Http11OutputBuffer) field.get(processor)).getFilters()) {
                 replacement.addFilter(filter);
             }
@@ -97,40 +93,51 @@ final class S3HttpOutputBuffer extends Http11OutputBuffer {
     public void sendStatus(int status) {
         HttpStatus httpStatus = HttpStatus.resolve(status);
         String reason = httpStatus == null ? "Status" : httpStatus.getReasonPhrase();
-        write(("HTTP/1.1 " + status + " " + reason + "\r\n").getBytes(StandardCharsets.US_ASCII));
+        head = new StringBuilder(512)
+                .append("HTTP/1.1 ")
+                .append(status)
+                .append(' ')
+                .append(reason)
+                .append("\r\n");
     }
 
-    /** Tomcat creates a {@code CharsetEncoder} for each name and each value, which plain texts do not need. */
     @Override
     public void sendHeader(MessageBytes name, MessageBytes value) {
-        if (isPrintableAscii(name) && isPrintableAscii(value)) {
-            write((name.getString() + ": " + value.getString() + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-        } else {
-            super.sendHeader(name, value);
-        }
+        append(name).append(": ");
+        append(value).append("\r\n");
     }
 
-    private static boolean isPrintableAscii(MessageBytes field) {
-        if (field.getType() != MessageBytes.T_STR) {
-            return false;
-        }
-        String text = field.getString();
+    /** Replaces control characters, with which a stored value could add headers. */
+    private StringBuilder append(MessageBytes field) {
+        String text = field.toString();
+        int start = head.length();
+        head.append(text);
         for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
-                return false;
+            char character = text.charAt(i);
+            if ((character < ' ' && character != '\t') || character == 0x7f) {
+                head.setCharAt(start + i, ' ');
             }
         }
-        return true;
+        return head;
+    }
+
+    @Override
+    public void endHeaders() {
+        head.append("\r\n");
+    }
+
+    @Override
+    protected void writeHeaders() throws IOException {
+        byte[] bytes = head.toString().getBytes(StandardCharsets.ISO_8859_1);
+        head = new StringBuilder(0);
+        channelOf(response).append(ByteBuffer.wrap(bytes));
     }
 
     @Override
     public void sendAck() throws IOException {
         if (!response.isCommitted() && !continueSent) {
             continueSent = true;
-            socketWrapper.write(isBlocking(), CONTINUE, 0, CONTINUE.length);
-            if (flushBuffer(true)) {
-                throw new IOException("the client does not read the interim response");
-            }
+            channelOf(response).send(ByteBuffer.wrap(CONTINUE));
         }
     }
 

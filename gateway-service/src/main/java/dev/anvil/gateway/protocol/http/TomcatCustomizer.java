@@ -1,5 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.catalina.connector.Connector;
 import org.apache.catalina.core.StandardHost;
-import org.apache.coyote.AbstractProtocol;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.Ssl;
@@ -19,14 +20,12 @@ import org.springframework.core.Ordered;
 import org.springframework.stereotype.Component;
 
 /**
- * Configures Tomcat for S3: keys are passed on unchanged, errors are sent before the body is read, and buffers are
- * large.
+ * Configures Tomcat for S3: keys are passed on unchanged, and errors are sent before the body is read.
  */
 @Component
 final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServletWebServerFactory>, Ordered {
     private static final String PASS_THROUGH = "passthrough";
     private static final String RELAXED_CHARACTERS = "\"<>[\\]^`{|}";
-    static final int BUFFER_BYTES = 256 * 1024;
 
     private static final int MAX_HEADER_BYTES = 32 * 1024;
 
@@ -38,6 +37,8 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
     private final InetAddress address;
     private final int port;
     private final ClientConnectionSettings connectionSettings;
+    private final ConcurrencyLimits limits;
+    private final ClientMemory memory;
     private final SslBundles bundles;
     private final LoopbackConnector loopbackConnector;
     private final List<Connector> connectors = new CopyOnWriteArrayList<>();
@@ -48,19 +49,19 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
             ClientConnectionSettings connectionSettings,
             SslBundles bundles,
             LoopbackConnector loopbackConnector,
-            MemoryBudget memory) {
+            ConcurrencyLimits limits,
+            ClientMemory memory,
+            MemoryBudget budget) {
         this.address = addresses.s3();
         this.port = settings.s3Listen().port();
         this.connectionSettings = connectionSettings;
         this.bundles = bundles;
         this.loopbackConnector = loopbackConnector;
-        int maxConnections = ports(bundles) * connectionSettings.maxConnections();
-        memory.open("connections", MemoryArea.HEAP, maxConnections * ConcurrencyLimits.CONNECTION_HEAP_BYTES)
-                .countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_HEAP_BYTES);
-        MemoryAccount buffers = memory.open(
-                "connection-buffers", MemoryArea.DIRECT, maxConnections * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
-        buffers.countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
-        buffers.whenIdle(this::emptyPools);
+        this.limits = limits;
+        this.memory = memory;
+        MemoryAccount account = budget.open("requests", MemoryArea.HEAP, memory.totalBytes());
+        account.countOutside(memory::usedBytes);
+        account.whenIdle(this::emptyPools);
     }
 
     private void emptyPools() {
@@ -71,16 +72,8 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         }
     }
 
-    /** With TLS, the shared port needs a port without TLS for its requests. */
-    static int ports(SslBundles bundles) {
-        return bundles.getBundleNames().contains(PublicTlsBundleName.BUNDLE) ? 2 : 1;
-    }
-
-    private long openConnections() {
-        return connectors.stream()
-                .map(Connector::getProtocolHandler)
-                .mapToLong(protocol -> protocol instanceof AbstractProtocol<?> http ? http.getConnectionCount() : 0)
-                .sum();
+    static boolean usesTls(SslBundles bundles) {
+        return bundles.getBundleNames().contains(PublicTlsBundleName.BUNDLE);
     }
 
     @Override
@@ -89,37 +82,36 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         factory.setPort(port);
         factory.setProtocol(S3Http11Protocol.class.getName());
         factory.setRegisterDefaultServlet(false);
-        factory.addConnectorCustomizers(this::configure);
+        factory.addConnectorCustomizers(connector -> configure(connector, limits.connections(), 1));
         factory.addContextValves(new TomcatInternalsValve());
         factory.addContextCustomizers(context -> {
             if (context.getParent() instanceof StandardHost host) {
                 host.setErrorReportValveClass(TomcatErrorReport.class.getName());
             }
         });
-        if (ports(bundles) > 1) {
+        if (usesTls(bundles)) {
             factory.setSslBundles(bundles);
             factory.setSsl(Ssl.forBundle(PublicTlsBundleName.BUNDLE));
-            Connector connector = loopbackConnector.create();
-            configure(connector);
-            factory.addAdditionalConnectors(connector);
         }
+        Connector loopback = loopbackConnector.create(usesTls(bundles));
+        configure(loopback, limits.relayed(), limits.relayWeight());
+        factory.addAdditionalConnectors(loopback);
     }
 
-    private void configure(Connector connector) {
+    private void configure(Connector connector, int connections, int weight) {
+        ((S3Http11Protocol) connector.getProtocolHandler()).chargeTo(memory, weight);
         connectors.add(connector);
         connector.setEncodedSolidusHandling(PASS_THROUGH);
         connector.setEncodedReverseSolidusHandling(PASS_THROUGH);
         connector.setAllowBackslash(true);
         set(connector, "relaxedPathChars", RELAXED_CHARACTERS);
         set(connector, "relaxedQueryChars", RELAXED_CHARACTERS);
-        set(connector, "socket.appReadBufSize", String.valueOf(BUFFER_BYTES));
-        set(connector, "socket.appWriteBufSize", String.valueOf(BUFFER_BYTES));
-        set(connector, "socket.directBuffer", "true");
-        int maxConnections = connectionSettings.maxConnections() + S3Http11Protocol.SPARE_CONNECTIONS;
+        int maxConnections = connections + S3Http11Protocol.SPARE_CONNECTIONS;
         set(connector, "maxConnections", String.valueOf(maxConnections));
         set(connector, "acceptCount", String.valueOf(ClientConnectionSettings.ACCEPT_QUEUE));
         set(connector, "maxHttpRequestHeaderSize", String.valueOf(MAX_HEADER_BYTES));
-        set(connector, "maxHttpResponseHeaderSize", String.valueOf(MAX_RESPONSE_HEADER_BYTES));
+        // Only for the output buffer that S3HttpOutputBuffer replaces.
+        set(connector, "maxHttpResponseHeaderSize", "1");
         set(connector, "continueResponseTiming", "onRead");
         set(connector, "maxSwallowSize", String.valueOf(GatewayServlet.MAX_SWALLOWED_BYTES));
         set(connector, "keepAliveTimeout", String.valueOf(KEEP_ALIVE_TIMEOUT.toMillis()));

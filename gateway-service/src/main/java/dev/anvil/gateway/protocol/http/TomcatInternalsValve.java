@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.runtime.http.ClientConnectionActivity;
@@ -8,13 +9,17 @@ import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.OptionalLong;
-import org.apache.catalina.connector.ClientAbortException;
 import org.apache.catalina.connector.CoyoteAdapter;
+import org.apache.catalina.connector.InputBuffer;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.coyote.ActionCode;
+import org.apache.coyote.http11.Http11InputBuffer;
 import org.apache.tomcat.util.http.MimeHeaders;
 
 /**
@@ -25,14 +30,39 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
     private static final String RESPONSE_ATTRIBUTE = TomcatInternalsValve.class.getName();
     private static final String DIRECT_BYTES_ATTRIBUTE = RESPONSE_ATTRIBUTE + ".directBytes";
 
+    /** Tomcat has a buffer of 16 KiB in every request for reading it as text, which the gateway never does. */
+    private static final VarHandle INPUT = field(Request.class, "inputBuffer", InputBuffer.class);
+
+    private static final VarHandle CHARACTERS = field(InputBuffer.class, "cb", CharBuffer.class);
+
+    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of Tomcat is not supported: it lacks the field " + name, e);
+        }
+    }
+
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
+        CHARACTERS.set((InputBuffer) INPUT.get(request), CharBuffer.allocate(0));
         request.setAttribute(RESPONSE_ATTRIBUTE, response.getCoyoteResponse());
         super.invoke(request, response);
     }
 
     static ClientConnectionActivity connection(HttpServletRequest request) {
         return EvictingHttp11Protocol.connection(coyoteResponse(request).getRequest());
+    }
+
+    static ClientChannel channel(HttpServletRequest request) throws IOException {
+        return S3HttpOutputBuffer.channelOf(coyoteResponse(request));
+    }
+
+    /** Returns the size of the head, as long as the body has not been read. */
+    static int headBytes(HttpServletRequest request) {
+        return ((Http11InputBuffer) coyoteResponse(request).getRequest().getInputBuffer())
+                .getByteBuffer()
+                .position();
     }
 
     /** The servlet API would search all headers once for each of them. */
@@ -65,16 +95,20 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
         coyoteResponse(request).action(ActionCode.CLOSE_NOW, null);
     }
 
-    /** Writes directly to the socket. Tomcat's buffers must be empty. */
+    /** Bypasses the buffer of the servlet API, which must be empty. */
     static void write(HttpServletRequest request, ByteBuffer bytes) throws IOException {
         int length = bytes.remaining();
-        try {
-            coyoteResponse(request).doWrite(bytes);
-            request.setAttribute(DIRECT_BYTES_ATTRIBUTE, directBytes(request) + length);
-            coyoteResponse(request).action(ActionCode.CLIENT_FLUSH, null);
-        } catch (IOException e) {
-            throw new ClientAbortException(e);
-        }
+        coyoteResponse(request).doWrite(bytes);
+        countSent(request, length);
+    }
+
+    /** Passes the head of the response to the channel, which sends it with the next bytes. */
+    static void commit(HttpServletRequest request) {
+        coyoteResponse(request).action(ActionCode.COMMIT, null);
+    }
+
+    static void countSent(HttpServletRequest request, long bytes) {
+        request.setAttribute(DIRECT_BYTES_ATTRIBUTE, directBytes(request) + bytes);
     }
 
     /** Returns the number of bytes of the body, including those that are still in a buffer. */

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.security.admission;
 
 import java.time.Duration;
@@ -9,8 +10,8 @@ enum AbortThreshold {
     ANONYMOUS(new MinRate(32 << 10, Duration.ofSeconds(2))),
     /** Far below what a slow mobile connection has. */
     SIGNED(new MinRate(16 << 10, Duration.ofSeconds(5))),
-    /** For a user that has more than half of the places while another user waits. */
-    OF_USER_WITH_MOST_PLACES(new MinRate(256 << 10, Duration.ofSeconds(1)));
+    /** For transfers without a place, if there is no room for another one. Players read in bursts. */
+    PARKED(new MinRate(4 << 10, Duration.ofSeconds(15)));
 
     final MinRate minRate;
 

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.security.admission;
 
 import dev.anvil.model.TenantId;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +33,12 @@ import org.jspecify.annotations.Nullable;
  * user, which can use at most half of the places. Unverified requests, whose body has yet to show their right, count as
  * another one, so that they never take the places of visitors of a public bucket.
  *
- * <p>While a request waits, slow transfers are ended for it, so that clients that send a byte now and then cannot block
- * others. {@link AbortThreshold} defines which ones.
+ * <p>A transfer whose client is behind is <em>parked</em>: it exchanges its place for the bytes that it still holds.
+ * Queued and parked requests of a user may hold a multiple of the room that remains, as in the <a
+ * href="https://doi.org/10.1109/90.664262">dynamic thresholds</a> of network switches.
+ *
+ * <p>If a request finds no place or no room, stalled transfers are ended for it, so that clients that send a byte now
+ * and then cannot block others. {@link AbortThreshold} defines which ones.
  *
  * <p>Queries of S3 Select wait in the same queue, behind all requests. They also compete for processors, so they take
  * turns by tenant: the one with the fewest running queries comes first.
@@ -49,6 +56,19 @@ public final class Admission {
     /** The maximum number of transfers that are ended for one waiting request. */
     private static final int MAX_EVICTIONS = 4;
 
+    /** The requests of a user may hold this many times the room that remains. */
+    private static final int USER_FACTOR = 8;
+
+    private static final int ANONYMOUS_FACTOR = 3;
+
+    /** How long a transfer keeps its place while its client takes or sends a unit, with many and few places free. */
+    private static final Duration PATIENCE = Duration.ofMillis(250);
+
+    private static final Duration BUSY_PATIENCE = Duration.ofMillis(20);
+
+    /** The default of Linux. */
+    private static final long MAX_SOCKET_BYTES = 4 << 20;
+
     private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
     private static final long NOT_FULL = 0;
 
@@ -56,9 +76,8 @@ public final class Admission {
             .thenComparingInt(waiter -> waiter.place.line.held)
             .thenComparingLong(waiter -> waiter.arrival);
 
-    private final int capacity;
-    /** The number of places for users with few of them. */
-    private final int reserved;
+    private final ClientMemory memory;
+    private final int maxConnections;
 
     private final Duration timeout;
     private final MinRate minRate;
@@ -74,22 +93,24 @@ public final class Admission {
     private final Map<TenantId, Client> tenants = new HashMap<>();
 
     private final Set<Client> queued = new HashSet<>();
-    private int free;
+    private final AtomicLong parkedUploadBytes = new AtomicLong();
+    private final AtomicInteger parkedTransfers = new AtomicInteger();
+    private int parkedWeight;
+    private long queuedBytes;
     private int waiting;
     private int queries;
     private long arrivals;
     /** When the first request started to wait since a place was last released. */
     private long fullSinceNanos = NOT_FULL;
 
-    public Admission(int places, Duration timeout, MinRate minRate) {
-        this(places, timeout, minRate, QueryLimits.DEFAULT);
+    public Admission(ClientMemory memory, int maxConnections, Duration timeout, MinRate minRate) {
+        this(memory, maxConnections, timeout, minRate, QueryLimits.DEFAULT);
     }
 
-    Admission(int places, Duration timeout, MinRate minRate, QueryLimits queryLimits) {
+    Admission(ClientMemory memory, int maxConnections, Duration timeout, MinRate minRate, QueryLimits queryLimits) {
         this.queryLimits = queryLimits;
-        this.capacity = places;
-        this.reserved = places / 8;
-        this.free = places;
+        this.memory = memory;
+        this.maxConnections = maxConnections;
         this.timeout = timeout;
         this.minRate = minRate;
         this.anonymous = new Client(null);
@@ -111,7 +132,13 @@ public final class Admission {
         private final @Nullable UserId user;
         private final Set<Place> places = new HashSet<>();
         private final Deque<Waiter> waiters = new ArrayDeque<>();
+        private final Set<Place> parked = new HashSet<>();
         private int held;
+        private long queuedBytes;
+        private int queuedWeight;
+        private long parkedBytes;
+        /** Keeps a flood of refused requests from searching all parked transfers each time. */
+        private long nextSearchNanos = System.nanoTime();
 
         Client(@Nullable UserId user) {
             this.user = user;
@@ -120,7 +147,9 @@ public final class Admission {
 
     /** What a request keeps in memory while it waits, which limits how many of a client may wait. */
     private enum Kept {
+        /** Its memory is limited elsewhere. */
         NOTHING,
+        CONNECTION,
         REQUEST_DATA,
         PART_OF_RESPONSE
     }
@@ -149,6 +178,10 @@ public final class Admission {
         private final Client line;
 
         private int count;
+        /** The buffers of a parked transfer. */
+        private long heldBytes;
+
+        private boolean upload;
 
         private Place(Client client, Client line, int count, SlowTransferDetector transfer) {
             this.client = client;
@@ -181,21 +214,111 @@ public final class Admission {
             }
         }
 
+        /** Returns how long the transfer should wait for its client before it is parked. */
+        public long patienceNanos() {
+            return (memory.placesInUse() < share(4) ? PATIENCE : BUSY_PATIENCE).toNanos();
+        }
+
+        /** Returns whether slow uploads hold so much that a new one should use small buffers. */
+        public boolean isCrowdedByUploads() {
+            return parkedUploadBytes.get() > memory.totalBytes() / 5;
+        }
+
+        /** Returns whether full socket buffers of all parked transfers would exceed the memory for clients. */
+        public boolean isCrowded() {
+            return parked() * MAX_SOCKET_BYTES > memory.totalBytes();
+        }
+
+        /** Returns whether a download may keep more than it must, which saves reading it again. */
+        public boolean hasAmpleRoom() {
+            return memory.freeBytes() > memory.totalBytes() * 2 / 3;
+        }
+
+        /** Refuses a long transfer at its start if it could not be parked, so that it need not be aborted later. */
+        public void requireRoom() {
+            lock.lock();
+            try {
+                // Queued requests leave within seconds.
+                boolean fits = isFair(client, client.parkedBytes, memory.roomBytes() + queuedBytes)
+                        && parkedWeight < maxConnections / 4;
+                if (!fits && !evictParked(client) && !client.parked.isEmpty()) {
+                    throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        /**
+         * Exchanges the place for these bytes. The limits are wider than those of {@link #requireRoom}.
+         *
+         * @return false if there is no room, and the request still has its place
+         */
+        public boolean park(long bytes) {
+            lock.lock();
+            try {
+                if (!isFair(client, client.parkedBytes / 2, memory.roomBytes() - bytes)
+                        || parkedWeight >= maxConnections / 3) {
+                    return false;
+                }
+                heldBytes = bytes;
+                upload = !transfer.isResponding();
+                client.parked.add(this);
+                countParked(1);
+                release();
+                return true;
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        /** Waits for a place after {@link #park}. A transfer that has begun is never refused. */
+        public void resume() {
+            transfer.forgivePause();
+            lock.lock();
+            try {
+                take(this, Kept.NOTHING);
+                unpark();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        private void unpark() {
+            if (client.parked.remove(this)) {
+                countParked(-1);
+            }
+        }
+
+        private void countParked(int sign) {
+            long bytes = sign * (heldBytes + transfer.cost().bytes());
+            memory.charge(sign * heldBytes);
+            client.parkedBytes += bytes;
+            parkedUploadBytes.addAndGet(upload ? bytes : 0);
+            parkedWeight += sign * transfer.cost().weight();
+            parkedTransfers.addAndGet(sign);
+        }
+
+        private void release() {
+            if (client.places.remove(this)) {
+                client.held -= count;
+                memory.setPlacesInUse(memory.placesInUse() - count);
+                if (isQuery()) {
+                    line.held--;
+                    queries--;
+                }
+                fullSinceNanos = NOT_FULL;
+                admitWaiting();
+            }
+        }
+
         @Override
         public void close() {
             lock.lock();
             try {
-                if (client.places.remove(this)) {
-                    client.held -= count;
-                    free += count;
-                    if (isQuery()) {
-                        line.held--;
-                        queries--;
-                    }
-                    fullSinceNanos = NOT_FULL;
-                    admitWaiting();
-                    removeUnusedClients(this);
-                }
+                unpark();
+                release();
+                removeUnusedClients(this);
             } finally {
                 lock.unlock();
             }
@@ -203,11 +326,15 @@ public final class Admission {
     }
 
     public SlowTransferDetector transfer(SlowTransferDetector.Connection connection) {
-        return new SlowTransferDetector(minRate, connection, System::nanoTime);
+        return transfer(connection, ConnectionCost.NONE);
+    }
+
+    public SlowTransferDetector transfer(SlowTransferDetector.Connection connection, ConnectionCost cost) {
+        return new SlowTransferDetector(minRate, connection, cost, System::nanoTime);
     }
 
     public Place enter(UserId user, SlowTransferDetector transfer) {
-        return enter(user, transfer, 1, Kept.NOTHING);
+        return enter(user, transfer, 1, transfer.cost().bytes() > 0 ? Kept.CONNECTION : Kept.NOTHING);
     }
 
     public Place enter(UserId user, SlowTransferDetector transfer, int count) {
@@ -217,10 +344,15 @@ public final class Admission {
     private Place enter(UserId user, SlowTransferDetector transfer, int count, Kept kept) {
         lock.lock();
         try {
-            return take(users.computeIfAbsent(user, Client::new), transfer, Math.min(count, capacity), kept);
+            return take(users.computeIfAbsent(user, Client::new), transfer, Math.min(count, limit()), kept);
         } finally {
             lock.unlock();
         }
+    }
+
+    /** For a watcher, which {@link WatcherLimits} counts. All watchers of a bucket can wake up at once. */
+    public Place reenter(UserId user, SlowTransferDetector transfer) {
+        return enter(user, transfer, 1, Kept.NOTHING);
     }
 
     /** For a request whose body or message is in memory already. */
@@ -233,7 +365,7 @@ public final class Admission {
      * keeping other requests from taking them.
      */
     public Place enterQuery(UserId user, TenantId tenant) {
-        int count = Math.clamp(capacity - reserved - 1L, 0, queryLimits.places());
+        int count = Math.clamp(limit() - reserved() - 1L, 0, queryLimits.places());
         SlowTransferDetector transfer = transfer(SlowTransferDetector.Connection.NONE);
         lock.lock();
         try {
@@ -246,18 +378,22 @@ public final class Admission {
 
     /** For unsigned requests that are authorized without waiting for their client. */
     public Place enterAnonymously(SlowTransferDetector transfer) {
-        return enterWithoutUser(anonymous, transfer);
+        return enterWithoutUser(anonymous, transfer, Kept.CONNECTION);
+    }
+
+    public Place enterAnonymouslyWithData(SlowTransferDetector transfer) {
+        return enterWithoutUser(anonymous, transfer, Kept.REQUEST_DATA);
     }
 
     /** For requests whose body must be read, or whose identity provider must answer, before they have any right. */
     public Place enterUnverified(SlowTransferDetector transfer) {
-        return enterWithoutUser(unverified, transfer);
+        return enterWithoutUser(unverified, transfer, Kept.REQUEST_DATA);
     }
 
-    private Place enterWithoutUser(Client client, SlowTransferDetector transfer) {
+    private Place enterWithoutUser(Client client, SlowTransferDetector transfer, Kept kept) {
         lock.lock();
         try {
-            return take(client, transfer, 1, Kept.REQUEST_DATA);
+            return take(client, transfer, 1, kept);
         } finally {
             lock.unlock();
         }
@@ -269,12 +405,14 @@ public final class Admission {
 
     private Place take(Place place, Kept kept) {
         Client client = place.line;
-        // No waiting request may enter, because each is admitted as soon as it may.
+        // The number of places may have grown, and waiting requests come first.
+        admitWaiting();
         if (mayEnter(place)) {
             admit(place);
             return place;
         }
         if (!mayWait(client, kept)) {
+            removeUnusedClients(place);
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
         Waiter waiter = new Waiter(place, kept, lock.newCondition(), ++arrivals);
@@ -284,7 +422,7 @@ public final class Admission {
             client.waiters.addLast(waiter);
         }
         queued.add(client);
-        waiting++;
+        countQueued(waiter, 1);
         // A cancelled gRPC call belongs to no account any more, so it must not continue to wait.
         Context.CancellationListener cancellation = _ -> cancel(waiter);
         Context.current().addListener(cancellation, Runnable::run);
@@ -303,6 +441,20 @@ public final class Admission {
         }
     }
 
+    private void countQueued(Waiter waiter, int sign) {
+        waiting += sign;
+        if (waiter.kept == Kept.CONNECTION) {
+            ConnectionCost cost = waiter.place.transfer.cost();
+            queuedBytes += sign * cost.bytes();
+            waiter.place.client.queuedBytes += sign * cost.bytes();
+            waiter.place.client.queuedWeight += sign * cost.weight();
+        }
+    }
+
+    private boolean isFair(Client client, long heldBytes, long roomBytes) {
+        return heldBytes <= (client == anonymous ? ANONYMOUS_FACTOR : USER_FACTOR) * roomBytes;
+    }
+
     private void cancel(Waiter waiter) {
         lock.lock();
         try {
@@ -316,7 +468,11 @@ public final class Admission {
     private boolean mayWait(Client client, Kept kept) {
         return switch (kept) {
             case NOTHING -> true;
-            case REQUEST_DATA -> countWaiters(client, kept) < capacity;
+            case CONNECTION ->
+                client.queuedBytes == 0
+                        || (isFair(client, client.queuedBytes, memory.roomBytes())
+                                && (client != anonymous || client.queuedWeight < maxConnections / 4));
+            case REQUEST_DATA -> countWaiters(client, kept) < limit();
             // These requests hold places. If all of them could wait, they would wait for each other.
             case PART_OF_RESPONSE -> countWaiters(client, kept) < share(16);
         };
@@ -328,13 +484,17 @@ public final class Admission {
 
     private void await(Waiter waiter) throws InterruptedException {
         boolean query = waiter.place.isQuery();
+        boolean resumes = waiter.place.client.parked.contains(waiter.place);
         int evicted = 0;
-        for (int i = 0; i < EVICTION_CHECKS && !waiter.cancelled; i++) {
+        for (int i = 0; (i < EVICTION_CHECKS || resumes) && !waiter.cancelled; i++) {
+            admitWaiting();
             if (!waiter.admitted && !query) {
-                if (fullSinceNanos == NOT_FULL && free <= 0) {
+                if (fullSinceNanos == NOT_FULL && free() <= 0) {
                     fullSinceNanos = System.nanoTime() | 1;
                 }
-                if (evicted < MAX_EVICTIONS && evictSlowest(waiter.place.client)) {
+                // In a long queue, the others search often enough.
+                boolean searches = i > 0 || waiting <= limit();
+                if (searches && (evicted < MAX_EVICTIONS || resumes) && evictSlowest(waiter.place.client)) {
                     evicted++;
                 }
             }
@@ -353,12 +513,12 @@ public final class Admission {
         if (place.isQuery()) {
             return queries < queryLimits.concurrent()
                     && place.line.held < Math.max(1, queryLimits.concurrent() / 2)
-                    && free >= place.count + reserved;
+                    && free() >= place.count + reserved();
         }
         // One free place is enough for a request that needs several, so that none stays unused while it waits for more.
         Client client = place.client;
-        int unavailable = client.held < capacity / 4 ? 0 : reserved;
-        return free > unavailable && client.held < limitOf(client);
+        int unavailable = client.held < limit() / 4 ? 0 : reserved();
+        return free() > unavailable && client.held < limitOf(client);
     }
 
     /** Unverified requests get what anonymous ones leave of their half, but enough to sign in at any time. */
@@ -366,15 +526,24 @@ public final class Admission {
         if (client == unverified) {
             return Math.clamp(share(2) - (long) anonymous.held, share(16), share(4));
         }
-        return client == anonymous ? share(2) : capacity;
+        return client == anonymous ? share(2) : limit();
     }
 
     private int share(int divisor) {
-        return Math.max(1, capacity / divisor);
+        return Math.max(1, limit() / divisor);
+    }
+
+    /** Returns the number of places for users with few of them. */
+    private int reserved() {
+        return limit() / 8;
+    }
+
+    private int free() {
+        return limit() - placesInUse();
     }
 
     private void admit(Place place) {
-        free -= place.count;
+        memory.setPlacesInUse(memory.placesInUse() + place.count);
         place.client.held += place.count;
         place.client.places.add(place);
         if (place.isQuery()) {
@@ -384,7 +553,7 @@ public final class Admission {
     }
 
     private void admitWaiting() {
-        while (free > 0 && !queued.isEmpty()) {
+        while (!queued.isEmpty() && free() > 0) {
             Optional<Waiter> next = queued.stream()
                     .map(client -> client.waiters.element())
                     .filter(waiter -> mayEnter(waiter.place))
@@ -403,7 +572,7 @@ public final class Admission {
     private void leaveQueue(Waiter waiter) {
         Client client = waiter.place.line;
         if (client.waiters.remove(waiter)) {
-            waiting--;
+            countQueued(waiter, -1);
         }
         if (client.waiters.isEmpty()) {
             queued.remove(client);
@@ -412,7 +581,7 @@ public final class Admission {
 
     private void removeUnusedClients(Place place) {
         Client client = place.client;
-        if (client.user != null && client.places.isEmpty() && client.waiters.isEmpty()) {
+        if (client.user != null && client.places.isEmpty() && client.parked.isEmpty() && client.waiters.isEmpty()) {
             users.remove(client.user, client);
         }
         if (place.isQuery() && place.line.held == 0 && place.line.waiters.isEmpty()) {
@@ -426,28 +595,39 @@ public final class Admission {
         boolean atOwnLimit = waitingClient.held >= limitOf(waitingClient);
         Optional<SlowTransferDetector> slowest = Optional.empty();
         if (!atOwnLimit || waitingClient == unverified) {
-            slowest = slowest(unverified, AbortThreshold.UNVERIFIED);
+            slowest = slowest(unverified.places, AbortThreshold.UNVERIFIED);
         }
         if (slowest.isEmpty() && (!atOwnLimit || waitingClient == anonymous)) {
-            slowest = slowest(anonymous, AbortThreshold.ANONYMOUS);
+            slowest = slowest(anonymous.places, AbortThreshold.ANONYMOUS);
         }
         if (slowest.isEmpty() && waitingClient.user != null) {
             slowest = users.values().stream()
-                    .flatMap(client -> slowest(client, thresholdFor(client, waitingClient)).stream())
+                    .flatMap(client -> slowest(client.places, AbortThreshold.SIGNED).stream())
                     .min(SlowTransferDetector.SLOWEST_FIRST);
         }
         slowest.ifPresent(SlowTransferDetector::evict);
         return slowest.isPresent();
     }
 
-    private AbortThreshold thresholdFor(Client client, Client waitingClient) {
-        return client != waitingClient && client.held > capacity / 2 && waitingClient.held < client.held
-                ? AbortThreshold.OF_USER_WITH_MOST_PLACES
-                : AbortThreshold.SIGNED;
+    /** Ends the parked transfer that has paused for longest, if there is one. Anonymous ones come first. */
+    private boolean evictParked(Client newcomer) {
+        if (System.nanoTime() - newcomer.nextSearchNanos < 0) {
+            return false;
+        }
+        Optional<SlowTransferDetector> slowest = slowest(anonymous.parked, AbortThreshold.PARKED);
+        if (slowest.isEmpty() && newcomer.user != null) {
+            slowest = users.values().stream()
+                    .flatMap(client -> slowest(client.parked, AbortThreshold.PARKED).stream())
+                    .min(SlowTransferDetector.SLOWEST_FIRST);
+        }
+        slowest.ifPresentOrElse(
+                SlowTransferDetector::evict,
+                () -> newcomer.nextSearchNanos = System.nanoTime() + timeout.toNanos() / EVICTION_CHECKS);
+        return slowest.isPresent();
     }
 
-    private static Optional<SlowTransferDetector> slowest(Client client, AbortThreshold threshold) {
-        return client.places.stream()
+    private static Optional<SlowTransferDetector> slowest(Set<Place> places, AbortThreshold threshold) {
+        return places.stream()
                 .map(place -> place.transfer)
                 .filter(transfer -> !transfer.isEvicted() && transfer.isBelow(threshold))
                 .min(SlowTransferDetector.SLOWEST_FIRST);
@@ -459,9 +639,9 @@ public final class Admission {
         try {
             long seconds =
                     fullSinceNanos == NOT_FULL ? 0 : TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - fullSinceNanos);
-            return seconds < STUCK_AFTER.toSeconds() || free > 0
+            return seconds < STUCK_AFTER.toSeconds() || free() > 0
                     ? Optional.empty()
-                    : Optional.of("all " + capacity + " places for requests are in use, and none was released for "
+                    : Optional.of("all " + limit() + " places for requests are in use, and none was released for "
                             + seconds + " seconds");
         } finally {
             lock.unlock();
@@ -469,7 +649,11 @@ public final class Admission {
     }
 
     public int limit() {
-        return capacity;
+        return memory.places();
+    }
+
+    public int parked() {
+        return parkedTransfers.get();
     }
 
     public int waiting() {
@@ -482,11 +666,6 @@ public final class Admission {
     }
 
     public int placesInUse() {
-        lock.lock();
-        try {
-            return capacity - free;
-        } finally {
-            lock.unlock();
-        }
+        return memory.placesInUse();
     }
 }

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.security.admission;
 
 import java.util.Arrays;
@@ -13,9 +14,8 @@ import java.util.function.LongSupplier;
  */
 public final class SlowTransferDetector {
     /** The transfer that is furthest behind comes first. */
-    public static final Comparator<SlowTransferDetector> SLOWEST_FIRST = Comparator.<SlowTransferDetector>comparingLong(
-                    transfer -> transfer.leftNanos(AbortThreshold.SIGNED))
-            .thenComparingLong(transfer -> transfer.leftNanos(AbortThreshold.OF_USER_WITH_MOST_PLACES));
+    public static final Comparator<SlowTransferDetector> SLOWEST_FIRST =
+            Comparator.comparingLong(transfer -> transfer.leftNanos(AbortThreshold.SIGNED));
 
     private static final AbortThreshold[] THRESHOLDS = AbortThreshold.values();
 
@@ -33,6 +33,7 @@ public final class SlowTransferDetector {
 
     private final MinRate minRate;
     private final Connection connection;
+    private final ConnectionCost cost;
     private final LongSupplier clock;
     /** For each of the {@link #THRESHOLDS}, and for the minimum rate. */
     private final long[] leftNanos;
@@ -43,6 +44,11 @@ public final class SlowTransferDetector {
     private volatile boolean evicted;
 
     public SlowTransferDetector(MinRate minRate, Connection connection, LongSupplier clock) {
+        this(minRate, connection, ConnectionCost.NONE, clock);
+    }
+
+    SlowTransferDetector(MinRate minRate, Connection connection, ConnectionCost cost, LongSupplier clock) {
+        this.cost = cost;
         this.minRate = minRate;
         this.connection = connection;
         this.clock = clock;
@@ -56,6 +62,25 @@ public final class SlowTransferDetector {
 
     public void responseStarted() {
         responding = true;
+    }
+
+    public ConnectionCost cost() {
+        return cost;
+    }
+
+    boolean isResponding() {
+        return responding;
+    }
+
+    /** A pause without a place does not count against the next place, and a download may pause for any time. */
+    synchronized void forgivePause() {
+        for (int i = 0; i < leftNanos.length; i++) {
+            if (i == AbortThreshold.PARKED.ordinal()) {
+                leftNanos[i] = Math.max(0, leftNanos[i]);
+            } else if (i < THRESHOLDS.length || responding) {
+                leftNanos[i] = rate(i).grace().toNanos();
+            }
+        }
     }
 
     /** Called before the gateway waits for the client. */

@@ -1,14 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.security.admission;
 
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.TenantId;
 import dev.anvil.model.UserId;
-import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Limits the memory and the connections of watchers, which are requests that wait for events. They may wait for days,
@@ -35,28 +36,32 @@ public final class WatcherLimits {
     /** Many calls can share a connection, which counts for the user of the first one. */
     private record Connection(Reservation reservation, AtomicInteger calls) {}
 
+    private final ClientMemory shared;
     private final Limit memory;
     private final Limit httpConnections;
     private final Limit grpcConnections;
     private final Map<String, Connection> connections = new HashMap<>();
     private int watchers;
 
-    public WatcherLimits(MemoryAccount account, int maxHttpConnections, int maxGrpcConnections) {
-        this.memory = new Limit(account.maxBytes());
-        this.httpConnections = new Limit(maxHttpConnections);
-        this.grpcConnections = new Limit(maxGrpcConnections);
-        account.countOutside(this::usedBytes);
+    public WatcherLimits(ClientMemory shared, int maxHttpConnections, int maxGrpcConnections) {
+        this.shared = shared;
+        this.memory = new Limit(_ -> shared.roomBytes());
+        this.httpConnections = new Limit(used -> maxHttpConnections - used);
+        this.grpcConnections = new Limit(used -> maxGrpcConnections - used);
     }
 
-    /** The buffers of the connection remain in the account of all connections. */
-    public synchronized Reservation reserveHttp(Caller.User user) {
-        memory.require(user, THREAD_BYTES);
-        return watcher(httpConnections.take(user, 1), memory.take(user, THREAD_BYTES));
+    public synchronized Reservation reserveHttp(Caller.User user, ConnectionCost cost) {
+        memory.require(user, cost.bytes());
+        httpConnections.require(user, cost.weight());
+        return watcher(httpConnections.take(user, cost.weight()), memory.take(user, cost.bytes()));
     }
 
     /** @param peer the address and the port of the client */
     public synchronized Reservation reserveGrpc(Caller.User user, String peer, long callBytes) {
         memory.require(user, THREAD_BYTES + callBytes);
+        if (!connections.containsKey(peer)) {
+            grpcConnections.require(user, 1);
+        }
         Connection connection = connections.computeIfAbsent(
                 peer, _ -> new Connection(grpcConnections.take(user, 1), new AtomicInteger()));
         connection.calls().incrementAndGet();
@@ -66,12 +71,22 @@ public final class WatcherLimits {
                 connection.reservation().close();
             }
         };
-        return watcher(call, memory.take(user, THREAD_BYTES + callBytes));
+        return watcher(call, charge(user, THREAD_BYTES + callBytes));
     }
 
     /** For the poll that the watchers of a bucket share. */
     public synchronized Reservation reservePoll(Caller.User user) {
-        return memory.take(user, POLL_BYTES);
+        memory.require(user, POLL_BYTES);
+        return charge(user, POLL_BYTES);
+    }
+
+    private Reservation charge(Caller.User user, long bytes) {
+        Reservation part = memory.take(user, bytes);
+        shared.charge(bytes);
+        return () -> {
+            shared.release(bytes);
+            part.close();
+        };
     }
 
     private Reservation watcher(Reservation connection, Reservation bytes) {
@@ -89,22 +104,18 @@ public final class WatcherLimits {
         return watchers;
     }
 
-    private synchronized long usedBytes() {
-        return memory.used;
-    }
-
     private final class Limit {
-        private final long capacity;
+        private final LongUnaryOperator freeIfUsed;
         private final Map<UserId, Long> ofUsers = new HashMap<>();
         private final Map<TenantId, Long> ofTenants = new HashMap<>();
         private long used;
 
-        Limit(long capacity) {
-            this.capacity = capacity;
+        Limit(LongUnaryOperator freeIfUsed) {
+            this.freeIfUsed = freeIfUsed;
         }
 
         void require(Caller.User user, long amount) {
-            long free = capacity - used - amount;
+            long free = freeIfUsed.applyAsLong(used) - amount;
             if (ofUsers.getOrDefault(user.id(), 0L) > USER_FACTOR * free
                     || ofTenants.getOrDefault(user.tenant().id(), 0L) > TENANT_FACTOR * free) {
                 throw new S3ErrorException(
@@ -114,7 +125,6 @@ public final class WatcherLimits {
         }
 
         Reservation take(Caller.User user, long amount) {
-            require(user, amount);
             UserId id = user.id();
             TenantId tenant = user.tenant().id();
             add(id, tenant, amount);

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import static dev.anvil.gateway.operation.body.BodyBufferPool.BLOCK_BYTES;
@@ -10,12 +11,12 @@ class BodyBufferPoolTest {
 
     @Test
     void aLowerLimitDropsBlocks() {
-        BodyBufferPool pool = new BodyBufferPool();
+        BodyBufferPool pool = new BodyBufferPool(24 << 20);
         List.of(pool.acquire(), pool.acquire(), pool.acquire()).forEach(pool::release);
         pool.limitTo(BLOCK_BYTES);
         assertThat(pool.keptBytes()).isEqualTo(BLOCK_BYTES);
         assertThat(pool.release(new byte[BLOCK_BYTES])).isFalse();
-        pool.limitTo(BodyBufferPool.MAX_KEPT_BYTES);
+        pool.limitTo(24 << 20);
         assertThat(pool.release(new byte[BLOCK_BYTES])).isTrue();
     }
 }

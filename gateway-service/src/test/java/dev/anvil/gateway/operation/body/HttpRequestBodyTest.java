@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpRequestBodyTest {
     private static final byte[] HELLO = "hello world".getBytes(StandardCharsets.UTF_8);
-    private final BodyBufferPool pool = new BodyBufferPool();
+    private final BodyBufferPool pool = new BodyBufferPool(24 << 20);
 
     @Test
     void computesTheMd5() throws IOException {

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,7 +100,7 @@ class SigV4ChunkSignatureVerifierTest {
                 () -> new ByteArrayInputStream(sent.getBytes(StandardCharsets.US_ASCII)),
                 request.headers(),
                 signingMode,
-                new BodyBufferPool());
+                new BodyBufferPool(24 << 20));
     }
 
     private static String chunk(int size, String signature) {

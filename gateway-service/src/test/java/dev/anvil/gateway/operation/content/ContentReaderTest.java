@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.operation.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +16,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +61,37 @@ final class ContentReaderTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         gateway.reader.read(version, null, ByteRange.whole(SIZE), out);
         assertThat(out.toByteArray()).isEqualTo(bytes);
+    }
+
+    @Test
+    void readContinuesAfterAPauseInWhichItsShardsWereMoved() throws IOException {
+        class SlowClient extends ByteArrayOutputStream implements PacedOutput {
+            private int pauses;
+
+            @Override
+            public void requireRoom() {}
+
+            @Override
+            public boolean offer(ByteBuffer offered) {
+                byte[] taken = new byte[Math.min(offered.remaining(), 100_003)];
+                offered.get(taken);
+                writeBytes(taken);
+                return false;
+            }
+
+            @Override
+            public void awaitClient(long heldBytes) {
+                if (++pauses == 5) {
+                    move();
+                }
+            }
+        }
+        SlowClient client = new SlowClient();
+
+        gateway.reader.read(version, null, ByteRange.whole(SIZE), client);
+
+        assertThat(client.toByteArray()).isEqualTo(bytes);
+        assertThat(client.pauses).isGreaterThan(5);
     }
 
     @Test

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,13 +8,12 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.metadata.v1.FeedCatalogueGrpc;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.failure.RefusalReason;
-import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.testkit.FakeChannel;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class SharedPollsTest {
 
     private final ScriptedFeed catalogue = new ScriptedFeed();
     private final MemoryBudget memory = new MemoryBudget(1 << 30, 1 << 30);
-    private final MemoryAccount account = memory.openShare("watchers", MemoryArea.HEAP, 1);
+    private final ClientMemory account = new ClientMemory(8 << 20, 0, 0);
     private final SharedPolls polls = new SharedPolls(
             new FakeChannel().on(FeedCatalogueGrpc.getReadFeedMethod(), _ -> catalogue.read()),
             new WatcherLimits(account, 1, 1),

@@ -1,4 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.grpc;
+
+import static dev.anvil.gateway.memory.LargeMemory.withPlaces;
 
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
@@ -73,7 +76,7 @@ public final class MemoryApi implements AutoCloseable {
     public final Map<String, Credential> credentials = new HashMap<>();
     final AccessTokenCodec tokens =
             new AccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
-    final Admission admission = new Admission(3, Duration.ofMillis(50), MinRate.NONE);
+    final Admission admission = new Admission(withPlaces(3), 1_000, Duration.ofMillis(50), MinRate.NONE);
     public final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
     volatile String regionEndpoint = "";

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,22 +8,30 @@ import org.junit.jupiter.api.Test;
 
 class ConcurrencyLimitsTest {
     @Test
-    void limitsAreProportionalToASmallHeap() {
-        assertThat(limits(512, 0, 0)).isEqualTo(new ConcurrencyLimits(64, 344));
-        assertThat(limits(64, 0, 0)).isEqualTo(new ConcurrencyLimits(16, 64));
+    void placesFollowTheMemory() {
+        assertThat(limits(64, 0, 0).requests()).isEqualTo(16);
+        assertThat(limits(512, 0, 0).requests()).isEqualTo(39);
+        assertThat(limits(16 << 10, 0, 0).requests()).isGreaterThan(1_000);
     }
 
     @Test
-    void limitsHaveAMaximumForALargeHeap() {
-        assertThat(limits(64 << 10, 0, 0)).isEqualTo(new ConcurrencyLimits(256, 8_192));
+    void connectionsLeaveFilesToTheDrives() {
+        ConcurrencyLimits limits = limits(16 << 10, 0, 0);
+
+        assertThat(limits.connections()).isEqualTo(12_500);
+        assertThat(limits.relayed()).isEqualTo(625);
     }
 
     @Test
     void settingsTakePrecedence() {
-        assertThat(limits(512, 100, 1_000)).isEqualTo(new ConcurrencyLimits(100, 1_000));
+        ConcurrencyLimits limits = limits(512, 100, 200);
+
+        assertThat(limits).isEqualTo(new ConcurrencyLimits(limits.bytes(), 100, 100, 200, 200));
+        assertThat(limits.bytes()).isGreaterThan(300L << 20);
     }
 
     private static ConcurrencyLimits limits(long mebibytes, int maxRequests, int maxConnections) {
-        return ConcurrencyLimits.of(new MemoryBudget(mebibytes << 20, mebibytes << 20), 1, maxRequests, maxConnections);
+        return ConcurrencyLimits.of(
+                new MemoryBudget(mebibytes << 20, mebibytes << 20), false, 20_000, maxRequests, maxConnections);
     }
 }

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import java.io.BufferedInputStream;
@@ -55,7 +56,7 @@ final class RawClient implements AutoCloseable {
         return new RawClient(socket, port, "127.0.0.1");
     }
 
-    private RawClient(Socket socket, int port, String from) throws IOException {
+    RawClient(Socket socket, int port, String from) throws IOException {
         this.socket = socket;
         socket.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
         socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,13 +38,21 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Both ports of a gateway use TLS, and renewed certificate files are loaded. */
 @RunsIn(Level.CI)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TlsIT {
+    private static final String KEY = "ANVILTLSACCESSKEY000";
+    private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";
     private static final String BIG = "x".repeat(300_000);
 
     @TempDir
@@ -60,14 +69,32 @@ class TlsIT {
                 "--anvil.local-plaintext=true",
                 "--ANVIL_TLS_CERTIFICATE=" + folder.resolve("certificate.pem"),
                 "--ANVIL_TLS_KEY=" + folder.resolve("key.pem"));
-        Credential user =
-                gateway.store().addUser("ANVILTLSACCESSKEY000", "secretsecretsecretsecretsecretsecret0000", "*|*");
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("photos", user.tenant().id());
     }
 
     @AfterAll
     static void stop() {
         gateway.close();
+    }
+
+    /** A large head leaves less than a record of Tomcat's buffer for the body. */
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, 1", "TLSv1.3, 1", "TLSv1.3, 30000"})
+    @Order(1)
+    void recordsArriveUnchanged(String protocol, int padding) throws Exception {
+        SSLSocket socket = (SSLSocket) first.context().getSocketFactory().createSocket();
+        socket.setEnabledProtocols(new String[] {protocol});
+        String body = "0123456789a".repeat(500_000);
+        String headers = "X-Padding: " + "p".repeat(padding) + "\r\nContent-Length: " + body.length() + "\r\n";
+        try (RawClient client = new RawClient(socket, gateway.s3Port(), "127.0.0.1")) {
+            assertThat(client.exchange(signed("PUT", headers) + body).status()).isEqualTo(200);
+            assertThat(client.exchange(signed("GET", "")).body().equals(body)).isTrue();
+        }
+    }
+
+    private static String signed(String method, String headers) {
+        return RawClient.signed(method, "127.0.0.1", "/photos/records", KEY, SECRET, headers);
     }
 
     @Test

@@ -1,5 +1,7 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.security.admission;
 
+import static dev.anvil.gateway.memory.LargeMemory.withPlaces;
 import static dev.anvil.gateway.security.admission.Admission.RESPONSE_BYTES_PER_PLACE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -83,7 +85,7 @@ class AdmissionTest {
 
     @Test
     void refusesARequestWhenAllPlacesAreTaken() {
-        Admission admission = new Admission(3, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(3), 1_000, SHORT, MinRate.NONE);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 2);
         assertThat(admission.placesInUse()).isEqualTo(3);
@@ -99,7 +101,7 @@ class AdmissionTest {
 
     @Test
     void lastPlacesAreReservedForUsersWithFewPlaces() {
-        Admission admission = new Admission(8, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(8), 1_000, SHORT, MinRate.NONE);
         for (int i = 0; i < 7; i++) {
             enter(admission, USER, 1);
         }
@@ -111,7 +113,7 @@ class AdmissionTest {
     /** Otherwise a request that waits for a second place would block the first one for all others. */
     @Test
     void requestThatNeedsTwoPlacesIsAdmittedToTheLastOne() {
-        Admission admission = new Admission(2, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(2), 1_000, SHORT, MinRate.NONE);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 2);
         assertSlowDown(() -> enter(admission, USER, 1));
@@ -155,7 +157,7 @@ class AdmissionTest {
 
     @Test
     void unverifiedRequestsTakeNoPlaceOfAnonymousOnes() {
-        Admission admission = new Admission(16, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(16), 1_000, SHORT, MinRate.NONE);
         for (int i = 0; i < 4; i++) {
             admission.enterUnverified(transfer());
         }
@@ -168,7 +170,7 @@ class AdmissionTest {
 
     @Test
     void unverifiedRequestsAtTheirLimitEndOnlyEachOther() {
-        Admission admission = new Admission(16, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(16), 1_000, SHORT, MinRate.NONE);
         List<Upload> visitors = Stream.generate(() -> new Upload(admission::enterAnonymously).receives(1, 10))
                 .limit(8)
                 .toList();
@@ -183,7 +185,7 @@ class AdmissionTest {
 
     @Test
     void aLargeResponseTakesFurtherPlacesUntilItsRequestEnds() {
-        Admission admission = new Admission(8, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(8), 1_000, SHORT, MinRate.NONE);
         try (Admission.Place place = enter(admission, USER, 1)) {
             place.reserveForResponse(RESPONSE_BYTES_PER_PLACE);
             assertThat(admission.placesInUse()).isEqualTo(1);
@@ -196,7 +198,7 @@ class AdmissionTest {
 
     @Test
     void largeResponsesWaitNeitherForEachOtherNorBehindNewRequests() throws InterruptedException {
-        Admission admission = new Admission(2, LONG, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(2), 1_000, LONG, MinRate.NONE);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 1);
         Thread newRequest = waiting(admission, USER, () -> {});
@@ -214,7 +216,7 @@ class AdmissionTest {
 
     @Test
     void aCancelledCallStopsWaiting() throws InterruptedException {
-        Admission admission = new Admission(1, Duration.ofDays(1), MinRate.NONE);
+        Admission admission = new Admission(withPlaces(1), 1_000, Duration.ofDays(1), MinRate.NONE);
         enter(admission, USER, 1);
         Context.CancellableContext call = Context.ROOT.withCancellation();
         Thread thread = Thread.ofVirtual().start(call.wrap(() -> assertSlowDown(() -> enter(admission, USER, 1))));
@@ -237,7 +239,7 @@ class AdmissionTest {
 
     @Test
     void onlyRequestsThatKeepDataCountForTheLimitOfWaitingUploads() {
-        Admission admission = new Admission(2, LONG, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(2), 1_000, LONG, MinRate.NONE);
         enter(admission, USER, 2);
         List<Thread> waiters = List.of(
                 waiting(admission, USER, () -> {}),
@@ -252,7 +254,7 @@ class AdmissionTest {
 
     @Test
     void waitingRequestGetsThePlaceThatBecomesFree() throws InterruptedException {
-        Admission admission = new Admission(1, LONG, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(1), 1_000, LONG, MinRate.NONE);
         Admission.Place first = enter(admission, USER, 1);
         assertThat(admission.waiting()).isZero();
         Thread waiting = waiting(admission, USER, () -> {});
@@ -265,7 +267,7 @@ class AdmissionTest {
 
     @Test
     void freePlaceGoesToTheUserWithTheFewestPlaces() throws InterruptedException {
-        Admission admission = new Admission(3, LONG, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(3), 1_000, LONG, MinRate.NONE);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 1);
         enter(admission, USER, 1);
@@ -282,7 +284,7 @@ class AdmissionTest {
 
     @Test
     void amongUsersWithEquallyManyPlacesTheFirstToWaitIsServed() throws InterruptedException {
-        Admission admission = new Admission(1, LONG, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(1), 1_000, LONG, MinRate.NONE);
         Admission.Place only = enter(admission, USER, 1);
         List<UserId> users = Stream.generate(UserId::create).limit(8).toList();
         List<Thread> threads = new ArrayList<>();
@@ -298,7 +300,7 @@ class AdmissionTest {
 
     @Test
     void anonymousRequestsLeaveHalfOfThePlaces() {
-        Admission admission = new Admission(4, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
         admission.enterAnonymously(transfer());
         Admission.Place second = admission.enterAnonymously(transfer());
         assertSlowDown(() -> admission.enterAnonymously(transfer()));
@@ -310,7 +312,7 @@ class AdmissionTest {
 
     @Test
     void slowestAnonymousTransferIsEndedBeforeSignedOnes() {
-        Admission admission = new Admission(2, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(2), 1_000, SHORT, MinRate.NONE);
         Upload anonymous = new Upload(admission::enterAnonymously).receives(100, 10);
         Upload signed = upload(admission, USER).receives(10, 10);
         enter(admission, USER, 1);
@@ -323,7 +325,7 @@ class AdmissionTest {
 
     @Test
     void slowestSignedTransferIsEndedIfAllPlacesAreTaken() {
-        Admission admission = new Admission(4, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
         Upload slow = upload(admission, USER).receives(1_000, 10);
         Upload slowest = upload(admission, USER).receives(10, 10);
         Upload mobile = upload(admission, OTHER).receives(500_000, 10);
@@ -341,23 +343,88 @@ class AdmissionTest {
 
     @Test
     void noTransferIsEndedWhileThereAreFreePlaces() {
-        Admission admission = new Admission(3, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(3), 1_000, SHORT, MinRate.NONE);
         Upload slow = upload(admission, USER).receives(1, 50);
         enter(admission, OTHER, 2);
         assertThat(slow.transfer.isEvicted()).isFalse();
     }
 
     @Test
-    void transferOfAUserWithMoreThanHalfOfThePlacesIsEndedForOtherUsers() {
-        Admission admission = new Admission(4, SHORT, MinRate.NONE);
-        for (int i = 0; i < 4; i++) {
-            upload(admission, USER).receives(500_000 + i, 10);
-        }
-        assertSlowDown(() -> enter(admission, USER, 1));
-        enter(admission, OTHER, 1);
-        enter(admission, OTHER, 1);
-        // Each has half now.
+    void healthyTransfersAreNotEndedForOtherUsers() {
+        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
+        List<Upload> uploads = Stream.generate(() -> upload(admission, USER).receives(500_000, 10))
+                .limit(4)
+                .toList();
+
         assertSlowDown(() -> enter(admission, OTHER, 1));
+
+        assertThat(uploads).noneMatch(upload -> upload.transfer.isEvicted());
+    }
+
+    @Test
+    void aParkedTransferCostsWhatItHoldsAndIsNeverRefused() throws InterruptedException {
+        ClientMemory memory = withPlaces(1);
+        Admission admission = new Admission(memory, 1_000, SHORT, MinRate.NONE);
+        Upload paused = upload(admission, USER);
+        assertThat(paused.place.park(1_000)).isTrue();
+        assertThat(memory.usedBytes()).isEqualTo(1_000);
+        paused.receives(0, 600);
+
+        Admission.Place other = enter(admission, USER, 1);
+        Thread resuming = Thread.ofVirtual().start(paused.place::resume);
+        assertThat(resuming.join(SHORT.multipliedBy(3))).isFalse();
+        other.close();
+        assertThat(resuming.join(LONG)).isTrue();
+
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+        assertThat(paused.transfer.isEvicted()).isFalse();
+        paused.leave();
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void aCrowdOfOneUserLeavesRoomAndPlaces() {
+        ClientMemory memory = new ClientMemory(120 << 20, 4, 20);
+        Admission admission = new Admission(memory, 1_000, SHORT, MinRate.NONE);
+        List<Upload> crowd = fillRoom(admission);
+
+        assertThat(crowd).hasSizeBetween(80, 100).noneMatch(upload -> upload.transfer.isEvicted());
+        assertThat(admission.limit()).isEqualTo(4);
+        Admission.Place other = enter(admission, OTHER, 1);
+        other.requireRoom();
+        assertThat(other.park(1 << 20)).isTrue();
+
+        other.close();
+        crowd.forEach(Upload::leave);
+        assertThat(memory.usedBytes()).isZero();
+        assertThat(admission.limit()).isEqualTo(20);
+    }
+
+    @Test
+    void aPausedTransferIsEndedOnlyIfThereIsNoRoom() {
+        Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
+        Upload paused = upload(admission, USER);
+        assertThat(paused.place.park(1 << 20)).isTrue();
+        paused.receives(0, 600);
+
+        enter(admission, USER, 1).requireRoom();
+        assertThat(paused.transfer.isEvicted()).isFalse();
+
+        assertThat(fillRoom(admission)).noneMatch(upload -> upload.transfer.isEvicted());
+        assertThat(paused.transfer.isEvicted()).isTrue();
+    }
+
+    /** Parks healthy transfers until one is refused. */
+    private List<Upload> fillRoom(Admission admission) {
+        List<Upload> crowd = new ArrayList<>();
+        assertSlowDown(() -> {
+            while (true) {
+                crowd.add(upload(admission, USER).receives(100_000, 10));
+                crowd.getLast().place.requireRoom();
+                assertThat(crowd.getLast().place.park(1 << 20)).isTrue();
+            }
+        });
+        return crowd;
     }
 
     @Test
@@ -393,7 +460,7 @@ class AdmissionTest {
 
     @Test
     void waitingTransferThatReportsProgressIsNotSlow() {
-        Admission admission = new Admission(1, SHORT, MinRate.NONE);
+        Admission admission = new Admission(withPlaces(1), 1_000, SHORT, MinRate.NONE);
         Upload upload = upload(admission, USER);
         upload.transfer.startWait();
         for (int second = 0; second < 20; second++) {
@@ -460,7 +527,8 @@ class AdmissionTest {
     }
 
     private static Admission forQueries(int places, int queries, Duration timeout) {
-        return new Admission(places, timeout, MinRate.NONE, new Admission.QueryLimits(queries, 6, timeout));
+        return new Admission(
+                withPlaces(places), 1_000, timeout, MinRate.NONE, new Admission.QueryLimits(queries, 6, timeout));
     }
 
     private SlowTransferDetector transfer() {

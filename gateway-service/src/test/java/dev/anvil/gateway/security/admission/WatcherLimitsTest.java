@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.security.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -5,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.runtime.memory.MemoryArea;
-import dev.anvil.runtime.memory.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -17,8 +15,9 @@ import org.junit.jupiter.api.Test;
 class WatcherLimitsTest {
     private final Caller.User greedy = MemoryGateway.user("acme");
     private final Caller.User other = MemoryGateway.user("globex");
-    private final MemoryAccount account =
-            new MemoryBudget(1 << 30, 1 << 30).open("watchers", MemoryArea.HEAP, 900L * WatcherLimits.THREAD_BYTES);
+    /** Has room for 900 threads beside its headroom. */
+    private final ClientMemory account = new ClientMemory(900L * WatcherLimits.THREAD_BYTES * 32 / 31, 0, 0);
+
     private final WatcherLimits limits = new WatcherLimits(account, 90, 18);
     private final List<WatcherLimits.Reservation> held = new ArrayList<>();
 
@@ -26,16 +25,18 @@ class WatcherLimitsTest {
     void userLeavesMemoryToOthers() {
         assertThat(fill(() -> limits.reserveGrpc(greedy, "first", 0))).isEqualTo(800);
         assertThat(fill(() -> limits.reserveGrpc(other, "second", 0))).isGreaterThan(80);
-        assertThat(account.usedBytes()).isLessThanOrEqualTo(account.maxBytes());
+        assertThat(account.usedBytes()).isLessThanOrEqualTo(account.totalBytes());
     }
 
     @Test
     void connectionsAreLimitedAndReleased() {
         for (int round = 0; round < 2; round++) {
-            assertThat(fill(() -> limits.reserveHttp(greedy))).isEqualTo(80);
+            assertThat(fill(() -> limits.reserveHttp(greedy, new ConnectionCost(0, 1))))
+                    .isEqualTo(80);
             assertThat(fill(() -> limits.reserveGrpc(greedy, "port " + held.size(), 0)))
                     .isEqualTo(16);
-            assertThat(fill(() -> limits.reserveHttp(other))).isPositive();
+            assertThat(fill(() -> limits.reserveHttp(other, new ConnectionCost(0, 1))))
+                    .isPositive();
             held.forEach(WatcherLimits.Reservation::close);
             held.clear();
             assertThat(account.usedBytes()).isZero();

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.runtime.http;
 
 import java.io.IOException;
@@ -58,7 +59,12 @@ public final class ClientConnectionActivity {
         return state;
     }
 
-    boolean isOpen() {
+    /** Returns how long the connection has been in its state, or 0 if it has an admitted request. */
+    public long unadmittedNanos() {
+        return state == State.ADMITTED ? 0 : ageNanos(System.nanoTime());
+    }
+
+    public boolean isOpen() {
         return !inputShutDown && socket.isOpen();
     }
 

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.runtime.http;
 
 import java.io.IOException;
@@ -10,7 +11,6 @@ import org.apache.coyote.Processor;
 import org.apache.coyote.Request;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
-import org.apache.tomcat.util.collections.SynchronizedStack;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
@@ -49,12 +49,12 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     private @Nullable ScheduledFuture<?> timeoutCheck;
 
     public EvictingHttp11Protocol() {
-        this(new HttpConnectionLimiter());
+        this(new EvictingEndpoint());
     }
 
-    private EvictingHttp11Protocol(HttpConnectionLimiter connectionLimiter) {
-        super(new EvictingEndpoint(connectionLimiter));
-        this.connectionLimiter = connectionLimiter;
+    protected EvictingHttp11Protocol(EvictingEndpoint endpoint) {
+        super(endpoint);
+        this.connectionLimiter = endpoint.connectionLimiter;
     }
 
     /** Makes the server use {@link System#inheritedChannel} instead of opening its port. */
@@ -64,9 +64,9 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
         endpoint.sharedListener = listener;
     }
 
-    /** Drops the buffers that Tomcat keeps for later connections and requests. */
+    /** Drops the buffers that Tomcat keeps for later requests. */
     public void emptyPools() {
-        ((EvictingEndpoint) getEndpoint()).dropUnusedChannels();
+
         getHandler().recycle();
     }
 
@@ -92,7 +92,7 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     /** After an exception the executor would never run the check again, and would not log it. */
     private void closeExpired() {
         try {
-            connectionLimiter.closeExpired(TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout()));
+            ((EvictingEndpoint) getEndpoint()).closeExpired();
         } catch (RuntimeException | Error e) {
             getLog().error("Connections with incomplete requests could not be closed", e);
         }
@@ -111,18 +111,18 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
         return new FairProcessor();
     }
 
-    private static final class EvictingEndpoint extends NioEndpoint {
-        private final HttpConnectionLimiter connectionLimiter;
+    /** Accepts connections, and makes room for them. */
+    public static class EvictingEndpoint extends NioEndpoint {
+        private final HttpConnectionLimiter connectionLimiter = new HttpConnectionLimiter();
         private @Nullable SharedListener sharedListener;
 
-        EvictingEndpoint(HttpConnectionLimiter connectionLimiter) {
-            this.connectionLimiter = connectionLimiter;
+        protected ClientConnectionActivity activityOf(NioChannel channel) {
+            return connectionLimiter.get(channel.getIOChannel());
         }
 
-        void dropUnusedChannels() {
-            if (getNioChannels() instanceof SynchronizedStack<NioChannel> unused) {
-                unused.clear();
-            }
+        /** Called every second. */
+        protected void closeExpired() {
+            connectionLimiter.closeExpired(TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout()));
         }
 
         @Override
@@ -134,7 +134,10 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
 
         @Override
         protected boolean setSocketOptions(SocketChannel socket) {
-            connectionLimiter.add(socket, getMaxConnections() - SPARE_CONNECTIONS);
+            if (getConnectionCount() > getMaxConnections() - SPARE_CONNECTIONS) {
+                connectionLimiter.makeRoom();
+            }
+            var _ = connectionLimiter.get(socket);
             return super.setSocketOptions(socket);
         }
 

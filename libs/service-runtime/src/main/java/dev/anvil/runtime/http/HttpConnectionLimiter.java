@@ -1,9 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.runtime.http;
 
 import dev.anvil.runtime.http.ClientConnectionActivity.State;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,23 +23,42 @@ final class HttpConnectionLimiter {
     /** At most a quarter of the connections may have an incomplete head, because each occupies a buffer in the heap. */
     private static final int INCOMPLETE_HEADS_DIVISOR = 4;
 
+    private static final int MAX_INCOMPLETE_HEADS = 256;
+    private static final int CONNECTIONS_PER_CANDIDATE = 64;
+
     private static final Set<State> WITHOUT_REQUEST = Set.of(State.NEW, State.READING_HEAD);
 
     private final Map<SocketChannel, ClientConnectionActivity> connections = new ConcurrentHashMap<>();
 
-    void add(SocketChannel socket, int limit) {
-        if (connections.size() >= limit) {
-            removeClosed();
-            if (connections.size() >= limit) {
-                @Nullable ClientConnectionActivity idle = oldest(EnumSet.of(State.IDLE));
-                if (idle != null) {
-                    idle.shutdownInput();
-                } else if (!closeOldestStalled()) {
-                    shutdownInput(oldest(WITHOUT_REQUEST));
-                }
+    /** May also contain connections that have completed their heads since. */
+    private final Set<ClientConnectionActivity> incompleteHeads = new LinkedHashSet<>();
+
+    /** The longest idle and the oldest new connections, so that a flood needs few searches. Used by the acceptor. */
+    private final Deque<ClientConnectionActivity> nextToClose = new ArrayDeque<>();
+
+    private long searchedNanos;
+
+    void makeRoom() {
+        nextToClose.removeIf(connection -> !connection.isOpen() || connection.ageNanos(searchedNanos) < 0);
+        if (nextToClose.isEmpty()) {
+            searchedNanos = System.nanoTime();
+            if (!findOldest(Set.of(State.IDLE)) && !closeOldestStalled()) {
+                findOldest(WITHOUT_REQUEST);
             }
         }
-        connections.put(socket, new ClientConnectionActivity(socket));
+        if (!nextToClose.isEmpty()) {
+            nextToClose.remove().shutdownInput();
+        }
+    }
+
+    private boolean findOldest(Set<State> states) {
+        connections.values().stream()
+                .filter(connection -> states.contains(connection.state()) && connection.isOpen())
+                .map(connection -> Map.entry(connection, -connection.ageNanos(searchedNanos)))
+                .sorted(Map.Entry.comparingByValue())
+                .limit(1 + connections.size() / CONNECTIONS_PER_CANDIDATE)
+                .forEach(entry -> nextToClose.add(entry.getKey()));
+        return !nextToClose.isEmpty();
     }
 
     /** Returns whether there was a connection whose response is not read, or whose body does not arrive. */
@@ -48,34 +70,27 @@ final class HttpConnectionLimiter {
         return stalled != null;
     }
 
-    private static void shutdownInput(@Nullable ClientConnectionActivity connection) {
-        if (connection != null) {
-            connection.shutdownInput();
-        }
-    }
-
     ClientConnectionActivity get(SocketChannel socket) {
         return connections.computeIfAbsent(socket, ClientConnectionActivity::new);
     }
 
     /** Called when only a part of a request head has arrived. */
-    void onIncompleteHead(ClientConnectionActivity connection, int limit) {
+    synchronized void onIncompleteHead(ClientConnectionActivity connection, int limit) {
         connection.setState(State.READING_HEAD);
-        long incompleteHeads = connections.values().stream()
-                .filter(other -> other.state() == State.READING_HEAD && other.isOpen())
-                .count();
-        if (incompleteHeads > maxIncompleteHeads(limit)) {
-            shutdownInput(oldest(EnumSet.of(State.READING_HEAD)));
+        incompleteHeads.removeIf(other -> other.state() != State.READING_HEAD || !other.isOpen());
+        incompleteHeads.add(connection);
+        if (incompleteHeads.size() > maxIncompleteHeads(limit)) {
+            incompleteHeads.iterator().next().shutdownInput();
         }
     }
 
     static int maxIncompleteHeads(int limit) {
-        return Math.max(1, limit / INCOMPLETE_HEADS_DIVISOR);
+        return Math.clamp(limit / INCOMPLETE_HEADS_DIVISOR, 1, MAX_INCOMPLETE_HEADS);
     }
 
     /** Ends connections without a complete request head after this time. Called every second. */
     void closeExpired(long timeoutNanos) {
-        removeClosed();
+        connections.keySet().removeIf(socket -> !socket.isOpen());
         long now = System.nanoTime();
         for (ClientConnectionActivity connection : connections.values()) {
             if (WITHOUT_REQUEST.contains(connection.state())
@@ -84,14 +99,6 @@ final class HttpConnectionLimiter {
                 connection.shutdownInput();
             }
         }
-    }
-
-    private void removeClosed() {
-        connections.keySet().removeIf(socket -> !socket.isOpen());
-    }
-
-    private @Nullable ClientConnectionActivity oldest(Set<State> states) {
-        return oldest(connection -> states.contains(connection.state()) && connection.isOpen());
     }
 
     private @Nullable ClientConnectionActivity oldest(Predicate<ClientConnectionActivity> selected) {

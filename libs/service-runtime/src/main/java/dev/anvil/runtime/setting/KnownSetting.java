@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.runtime.setting;
 
 import static dev.anvil.runtime.setting.KnownSetting.Kind.LOCAL;
@@ -233,20 +234,22 @@ public enum KnownSetting {
             identical"""),
 
     ANVIL_MAX_REQUESTS(LIMITS, "G U", LOCAL, "`0`", """
-            Concurrent requests, S3 and gRPC together. `0`: as many as the heap allows, 16 to 256 ([The
+            Concurrent requests, S3 and gRPC together. `0`: as many as the heap allows, at least 16 ([The
             JVM](#the-jvm)). An upload by gRPC counts as two. Further requests wait for up to ten seconds, then
             get `SlowDown`"""),
     ANVIL_USER_REQUESTS_PER_SECOND(LIMITS, "G U", SHARED, "`0`", """
             Requests per second of one user, at each gateway. `0`: no limit"""),
     ANVIL_MAX_CONNECTIONS(LIMITS, "G U", LOCAL, "`0`", """
-            Connections of the S3 port. `0`: as many as the memory allows ([The JVM](#the-jvm)). At the limit, a
+            Connections of the S3 port. `0`: as many as the memory and the limit of open files allow
+            ([The JVM](#the-jvm)). At the limit, a
             new connection displaces an idle or unfinished one"""),
     ANVIL_CLIENT_SILENCE(LIMITS, "G U", SHARED, "`60s`", """
             From `1s` to `10m`. The connection is closed if the client sends nothing for this time after
             connecting or in the middle of a request. The request head must be complete within the same time"""),
     ANVIL_CLIENT_MIN_RATE(LIMITS, "G U", SHARED, "`1000`", """
             The minimum rate in bytes per second at which a client must send a body or receive a response. A
-            client may be behind it by `ANVIL_CLIENT_SILENCE`. `0`: no limit"""),
+            client may be behind it by `ANVIL_CLIENT_SILENCE`. A download from the S3 port may pause while there is
+            room. `0`: no limit"""),
 
     ANVIL_GATEWAY_CACHE_FRESH(CACHES, "G U", SHARED, "`1s`", "The maximum age of cached credentials and buckets"),
     ANVIL_GATEWAY_CACHE_OUTAGE(CACHES, "G U", SHARED, "`15m`", """

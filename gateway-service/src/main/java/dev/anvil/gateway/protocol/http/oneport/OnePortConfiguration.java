@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http.oneport;
 
 import dev.anvil.gateway.protocol.http.ClientAddressResolver;
@@ -71,11 +72,6 @@ class OnePortConfiguration {
     private static final long HANDSHAKE_TIMEOUT_DAYS = 3650;
 
     @Bean
-    TomcatAddress tomcatAddress(ListenAddresses addresses, LoopbackConnector loopbackConnector) {
-        return new TomcatAddress(addresses.s3(), loopbackConnector);
-    }
-
-    @Bean
     OnePortMemoryLimits onePortMemory(MemoryBudget memory) {
         return OnePortMemoryLimits.open(memory);
     }
@@ -83,7 +79,7 @@ class OnePortConfiguration {
     @Bean
     NettyGrpcServerFactory grpcServerFactory(
             ListenAddresses addresses,
-            TomcatAddress tomcat,
+            LoopbackConnector tomcat,
             ClientAddressResolver clients,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
@@ -115,7 +111,7 @@ class OnePortConfiguration {
                 addresses.api(),
                 allCustomizers,
                 new OnePortNegotiator(
-                        new TomcatConnectionFactory(tomcat, clients, memory.unsentRequests()),
+                        new TomcatConnectionFactory(tomcat::address, clients, memory.unsentRequests()),
                         Optional.ofNullable(nodePort.getIfAvailable()),
                         OnePortTls.of(bundles, localPlaintext.getIfAvailable() != null),
                         connectionSettings,

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http.oneport;
 
 import dev.anvil.gateway.protocol.http.ClientConnectionSettings;
@@ -12,7 +13,7 @@ import java.util.Optional;
 
 /** Adds a {@link ProtocolDetector} to each connection that gRPC accepts. */
 final class OnePortNegotiator implements ProtocolNegotiator {
-    /** The shared port accepts more connections than the S3 port, because gRPC connections have smaller buffers. */
+    /** The shared port accepts more connections than it relays, because gRPC connections have smaller buffers. */
     private static final int CONNECTIONS_FACTOR = 4;
 
     /** Leaves half of Tomcat's connections to clients with HTTP/1.1. */

@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.s3.form;
 
 import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onBucket;
@@ -69,8 +70,12 @@ final class PostObjectOperation implements S3OperationProvider {
                     signatures.verify(form.fields(), context.origin().region()));
             PostPolicyCondition.Length bounds = checkPolicy(form, request, put, context.received());
             FormFileInputStream file = new FormFileInputStream(form.file(), bounds);
-            try (FormUploadBody content =
-                    new FormUploadBody(file, maxFileBytes(context, form), put.headers(), buffers)) {
+            try (FormUploadBody content = new FormUploadBody(
+                    file,
+                    maxFileBytes(context, form),
+                    put.headers(),
+                    buffers,
+                    context.body().pace())) {
                 S3Request.OfObject putRequest =
                         new S3Request.OfObject(putContext(context, put, signer, content), request.bucket(), put.key());
                 authorizer.authorize(putRequest);

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.operation.body;
+
+/** Lets an upload wait for a slow client without its place. */
+public interface UploadPace {
+    /** For bodies that keep their place. */
+    UploadPace NONE = new UploadPace() {
+        @Override
+        public boolean isCrowded() {
+            return false;
+        }
+
+        @Override
+        public void allowParking(long heldBytes) {}
+    };
+
+    /** Returns whether the upload should use small buffers. The answer does not change during a request. */
+    boolean isCrowded();
+
+    /**
+     * Throws {@code SlowDown} if the body is large and there is no room for another slow upload.
+     *
+     * @param heldBytes the memory that the reader keeps while it waits for the body
+     */
+    void allowParking(long heldBytes);
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.operation.content;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** An output for content that lets the reader release its buffers while the client is behind. */
+public interface PacedOutput {
+    /** Throws {@code SlowDown} if there is no room for another slow download. */
+    void requireRoom() throws IOException;
+
+    /** Takes all bytes or a part. After false, the caller must release its buffers and call {@link #awaitClient}. */
+    boolean offer(ByteBuffer bytes) throws IOException;
+
+    /** @param heldBytes the memory that the caller keeps meanwhile */
+    void awaitClient(long heldBytes) throws IOException;
+}

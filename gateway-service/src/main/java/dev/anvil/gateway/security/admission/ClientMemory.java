@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.security.admission;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The heap that connections, waiting requests, slow transfers and watchers share with the places of the {@link
+ * Admission}, so that each kind of crowd can use nearly all of it. Places get half of what the others leave.
+ */
+public final class ClientMemory {
+    /**
+     * The maximum memory of a running request. An upload needs a stripe with its parity units and blocks that wait for
+     * their digests, and the largest documents need less.
+     */
+    public static final long PLACE_BYTES = 3 << 20;
+
+    /** This part remains for reading new requests, and for refusing them. */
+    private static final int HEADROOM_DIVISOR = 32;
+
+    private final long totalBytes;
+    private final int minPlaces;
+    private final int maxPlaces;
+    private final AtomicLong heldBytes = new AtomicLong();
+    private volatile int placesInUse;
+
+    /** @param minPlaces the places whose memory is never used for anything else */
+    public ClientMemory(long totalBytes, int minPlaces, int maxPlaces) {
+        this.totalBytes = totalBytes;
+        this.minPlaces = minPlaces;
+        this.maxPlaces = maxPlaces;
+    }
+
+    public static long placesIn(long bytes) {
+        return bytes / 2 / PLACE_BYTES;
+    }
+
+    int places() {
+        return Math.clamp(placesIn(totalBytes - heldBytes.get()), minPlaces, maxPlaces);
+    }
+
+    int placesInUse() {
+        return placesInUse;
+    }
+
+    void setPlacesInUse(int places) {
+        placesInUse = places;
+    }
+
+    public long totalBytes() {
+        return totalBytes;
+    }
+
+    public long usedBytes() {
+        return heldBytes.get() + placesInUse * PLACE_BYTES;
+    }
+
+    public long freeBytes() {
+        return totalBytes - heldBytes.get() - Math.max(minPlaces, placesInUse) * PLACE_BYTES;
+    }
+
+    public long headroomBytes() {
+        return totalBytes / HEADROOM_DIVISOR;
+    }
+
+    /** Returns the free bytes that requests may keep while they wait. */
+    long roomBytes() {
+        return freeBytes() - headroomBytes();
+    }
+
+    /** The caller has seen that the bytes are free. The headroom covers concurrent callers. */
+    public void charge(long bytes) {
+        heldBytes.addAndGet(bytes);
+    }
+
+    public void release(long bytes) {
+        heldBytes.addAndGet(-bytes);
+    }
+}

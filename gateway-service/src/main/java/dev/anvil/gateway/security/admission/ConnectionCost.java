@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.security.admission;
+
+/**
+ * What a request keeps of its connection while it waits without a place.
+ *
+ * @param bytes the buffers and objects, which are in the {@link ClientMemory} already
+ * @param weight how many connections it counts for: more than one on a port that has fewer than the port of S3
+ */
+public record ConnectionCost(long bytes, int weight) {
+    /** For gRPC calls, which have accounts of their own. */
+    public static final ConnectionCost NONE = new ConnectionCost(0, 0);
+}
