@@ -275,9 +275,13 @@ class CrowdsIT {
     @Test
     void tenTimesTheCapacityCompletesMostOfTheBestRate() throws Exception {
         int places = (int) WatchersIT.metric(up, "anvil_s3_requests_limit");
-        Duration before = timePerGet(places);
+        Duration best = timePerGet(places);
         Duration overloaded = timePerGet(10 * places);
-        Duration best = Collections.min(List.of(before, timePerGet(places)));
+        // The server becomes faster while its code is compiled, so the two loads alternate.
+        for (int round = 0; round < 3; round++) {
+            overloaded = Collections.min(List.of(overloaded, timePerGet(10 * places)));
+            best = Collections.min(List.of(best, timePerGet(places)));
+        }
 
         System.out.println(scheme + ": 1,000 GETs take " + best + ", and " + overloaded + " in an overload");
         Latency.assertAtMost(
