@@ -52,6 +52,9 @@ public final class RedundancyFormatter {
 
     private static String backup(LastBackup backup) {
         Instant time = backup.time();
+        if (time == null && backup.needsAttention()) {
+            return "none has succeeded yet";
+        }
         return time == null
                 ? "none by Anvil; `anvil up --backup-to FOLDER` creates one every day"
                 : HumanReadableText.ago(time, Instant.now()) + ", in " + backup.place();

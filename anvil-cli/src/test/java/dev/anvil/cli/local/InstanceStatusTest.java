@@ -86,7 +86,7 @@ class InstanceStatusTest {
                         "repair 25 % of 40 objects, done in about 5 min",
                         "catalogue /data/postgres on first, 1.0 KiB used, 4.0 KiB free, 1 of 3 synchronous copies",
                         "copy /data/drive-1/catalogue: synchronous, lag 16 B",
-                        "last backup none",
+                        "last backup none has succeeded yet",
                         "WARNING 30 objects are being repaired. Wait.");
     }
 
@@ -111,7 +111,7 @@ class InstanceStatusTest {
                         1,
                         3,
                         List.of(standby))),
-                LastBackup.NONE,
+                new LastBackup(null, "", false, "the folder is missing", false),
                 List.of(new Finding(Kind.OBJECTS_DEGRADED, Severity.WARN, "30 objects are being repaired", "Wait.")));
     }
 
