@@ -171,9 +171,9 @@ end $$;
 
 -- Deletes up to p_limit of the oldest rows that left until p_before (null: any). A row that is held but was not marked
 -- yet is marked instead. `bytes` and `metadata_bytes` are those of all examined rows, `freed_bytes` those of dead
--- blobs. p_cause is SPACE or QUOTA if the rows have not expired.
+-- blobs. p_cause is SPACE or QUOTA if the rows have not expired. The step ends with the row that reaches p_bytes.
 create or replace function expire_history(
-    p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval, p_cause text default null,
+    p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval, p_cause text, p_bytes bigint,
     out examined integer, out freed_bytes bigint, out bytes bigint, out metadata_bytes bigint
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -188,14 +188,15 @@ begin
     select array_agg(row_id), count(*), sum(size), sum(metadata), min(since), max(until)
     into page, examined, bytes, metadata_bytes, oldest, newest
     from (
-        select *, sum(parts) over (order by until rows unbounded preceding) - parts as parts_before
+        select *, sum(parts) over (order by until rows unbounded preceding) - parts as parts_before,
+            sum(size) over (order by until rows unbounded preceding) - size as bytes_before
         from (
             select ctid as row_id, since, until, (version).size, metadata_size(version) as metadata,
                 (version).part_count as parts
             from object_history
             where bucket_id = p_bucket and held_at = '-infinity' and until <= coalesce(p_before, 'infinity')
             order by until limit p_limit) as expired) as counted
-    where parts_before < parts_per_step();
+    where parts_before < parts_per_step() and bytes_before < p_bytes;
     freed_bytes := 0;
     if examined = 0 then
         return;

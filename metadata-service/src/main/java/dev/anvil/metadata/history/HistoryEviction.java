@@ -191,6 +191,7 @@ public final class HistoryEviction {
         Queue<TenantHistory> tenants = byTenant(candidates(space));
         LoopDeadline limit = LoopDeadline.of(HistoryExpiry.DROP_TIME);
         long remainingRows = maxRows;
+        long examined = 0;
         long freed = 0;
         while (freed < bytes && remainingRows > 0 && !limit.isReached()) {
             TenantHistory tenant = tenants.poll();
@@ -202,7 +203,10 @@ public final class HistoryEviction {
                     largest.bucket().value(),
                     null,
                     (int) Math.min(largest.rows(), remainingRows),
+                    // Rows whose blobs are shared free nothing, so the steps grow over them.
+                    Math.max(bytes, examined) - freed,
                     HistoryExpiry.Cause.SPACE);
+            examined += step.bytes();
             freed += step.freedBytes();
             remainingRows -= step.rows();
             long left = largest.size() - (space == ScarceSpace.DRIVES ? step.bytes() : step.metadataBytes());

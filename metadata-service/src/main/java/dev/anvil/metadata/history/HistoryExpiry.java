@@ -65,7 +65,7 @@ public final class HistoryExpiry {
             lastBucket = bucket.id();
             if (bucket.due()) {
                 more |= reviewNextHolds(bucket.id());
-                more |= step(bucket.id(), bucket.before(), ROWS_PER_STEP, Cause.AGE)
+                more |= step(bucket.id(), bucket.before(), ROWS_PER_STEP, Long.MAX_VALUE, Cause.AGE)
                                 .rows()
                         > 0;
             }
@@ -102,9 +102,12 @@ public final class HistoryExpiry {
     long dropWhile(BucketId bucket, BooleanSupplier condition) {
         LoopDeadline limit = LoopDeadline.of(DROP_TIME);
         long freed = 0;
+        long examined = 0;
         int rows = FIRST_STEP;
         while (rows > 0 && !limit.isReached() && condition.getAsBoolean()) {
-            Step step = dropOldest(bucket.value(), rows);
+            // The bytes double like the rows, because large objects may follow many small ones.
+            Step step = dropOldest(bucket.value(), rows, 1 + examined);
+            examined += step.bytes();
             freed += step.freedBytes();
             rows = step.rows() == 0 ? 0 : Math.min(2 * rows, ROWS_PER_STEP);
         }
@@ -112,11 +115,11 @@ public final class HistoryExpiry {
     }
 
     /** The history and the change feed end at about the same time, so that neither displaces the other. */
-    private Step dropOldest(UUID bucket, int rows) {
+    private Step dropOldest(UUID bucket, int rows, long bytes) {
         int events = database.value(Integer.class, """
                 select shorten_feed(
                     ?, (select min(until) from object_history where bucket_id = ? and held_at = '-infinity'), ?)""", bucket, bucket, rows);
-        return events > 0 ? new Step(events, 0, 0, 0) : step(bucket, null, rows, Cause.QUOTA);
+        return events > 0 ? new Step(events, 0, 0, 0) : step(bucket, null, rows, bytes, Cause.QUOTA);
     }
 
     /**
@@ -154,11 +157,11 @@ public final class HistoryExpiry {
         return reclaimDelay;
     }
 
-    Step step(UUID bucket, @Nullable Instant before, int rows, Cause cause) {
-        return database.statement(jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval, ?)")
+    Step step(UUID bucket, @Nullable Instant before, int rows, long bytes, Cause cause) {
+        return database.statement(jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval, ?, ?)")
                 .param(bucket)
                 .param(SqlValues.timestamp(before))
-                .params(rows, SqlValues.interval(reclaimDelay), cause.name())
+                .params(rows, SqlValues.interval(reclaimDelay), cause.name(), bytes)
                 .query((row, _) -> new Step(
                         row.getInt("examined"),
                         row.getLong("bytes"),

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import static dev.anvil.runtime.message.ProtoTimestamps.instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -400,6 +401,26 @@ class HistoryIT {
     }
 
     @Test
+    void largeObjectsAfterSmallOnesAreDroppedOnlyAsFarAsNeeded() {
+        try (HistoryFixture alone = new HistoryFixture()) {
+            HistoryEviction eviction = new HistoryEviction(
+                    alone.catalogue.database, alone.catalogue.expiry, Optional.empty(), Optional.empty());
+            BucketId bucket = alone.bucket(Versioning.OFF);
+            for (int i = 0; i < 14; i++) {
+                alone.catalogue.put(bucket, "k" + i, i % 7 < 3 ? 1 : 1_000);
+                alone.catalogue.delete(bucket, "k" + i);
+            }
+
+            assertThat(eviction.dropOldest(500)).isEqualTo(1_003);
+            assertThat(eviction.dropOldest(3_000)).isEqualTo(3_000);
+            AtomicInteger steps = new AtomicInteger();
+            assertThat(alone.catalogue.expiry.dropWhile(bucket, () -> steps.incrementAndGet() <= 3))
+                    .as("for a quota")
+                    .isEqualTo(1_003);
+        }
+    }
+
+    @Test
     void theOldestRowsOfTheLargestHistoryAreDroppedFirst() {
         try (HistoryFixture alone = new HistoryFixture()) {
             HistoryEviction eviction = new HistoryEviction(
@@ -424,9 +445,11 @@ class HistoryIT {
             assertThat(space.read().getShortenedForSpace().getBuckets()).isZero();
             assertThat(space.read().getHistoryBytes()).isEqualTo(600);
 
+            assertThat(eviction.makeRoom(0, 250).getFreeSoon()).isFalse();
             for (int gateway = 0; gateway < 3; gateway++) {
                 var _ = eviction.makeRoom(250, 1);
             }
+            assertThat(eviction.makeRoom(0, 250).getFreeSoon()).isTrue();
             assertThat(space.read().getShortenedForSpace().getBuckets()).isOne();
             assertThat(space.read().getShortenedForQuota().getBuckets()).isZero();
             assertThat(space.read().getDeletedBytes())

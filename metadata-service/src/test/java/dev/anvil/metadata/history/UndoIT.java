@@ -791,7 +791,7 @@ class UndoIT {
     }
 
     private static void evict(BucketId bucket) {
-        var _ = CATALOGUE.expiry.step(bucket.value(), null, 1_000, HistoryExpiry.Cause.QUOTA);
+        var _ = CATALOGUE.expiry.step(bucket.value(), null, 1_000, Long.MAX_VALUE, HistoryExpiry.Cause.QUOTA);
     }
 
     private static void makeOld(BucketId bucket) {
