@@ -1,5 +1,7 @@
 package dev.anvil.gateway.backend.cluster;
 
+import java.io.IOException;
+import java.io.InputStream;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
 import dev.anvil.metadata.v1.DropOldestHistoryRequest;
@@ -46,6 +48,9 @@ public final class HistorySpaceGuard {
     /** A full drive frees thinly spread garbage only until it has this much room. */
     private static final long SEGMENT_BYTES = 64L << 20;
 
+    /** A declared length alone costs at most this much history, or one headroom, more than a write of one byte. */
+    private static final long TRUSTED_BYTES = 16L << 20;
+
     /** The largest blob. */
     private static final long MAX_BYTES = 5L << 30;
 
@@ -72,12 +77,26 @@ public final class HistorySpaceGuard {
         this.clock = clock;
     }
 
-    /** Restores the headroom that a write uses. If the write does not fit, it waits for space that is being freed. */
-    public void makeRoom(long bytes) throws InterruptedIOException {
+    /**
+     * Restores the headroom that a write uses. If the write does not fit, it waits for space that is being freed.
+     *
+     * @param content opened only if the write is refused
+     */
+    public void makeRoom(long bytes, Supplier<InputStream> content) throws IOException {
         if (bytes == 0 || bytes > MAX_BYTES) {
             return;
         }
-        if (bytes > forecast().now()) {
+        Forecast room = forecast();
+        long missing = bytes - room.soon();
+        if (room.headroom() > 0 && missing > Math.max(room.headroom(), TRUSTED_BYTES) && !isOnItsWay(missing)) {
+            // The space returns too late for this attempt, which only shows that the declared content exists.
+            try (InputStream proof = content.get()) {
+                proof.skipNBytes(missing);
+            }
+            awaitRoom(bytes);
+            throw refusal(isFreeing(bytes, forecast()), new IOException("the drives lack " + missing + " bytes"));
+        }
+        if (bytes > room.now()) {
             awaitRoom(bytes);
         } else {
             restoreHeadroom(bytes);
@@ -121,7 +140,11 @@ public final class HistorySpaceGuard {
 
     /** Returns the answer to a write that full drives have refused. Clients retry it if space is being freed. */
     public ServiceFailure refusal(long bytes, Throwable cause) {
-        return bytes <= MAX_BYTES && isFreeing(bytes, correctForecast(bytes))
+        return refusal(bytes <= MAX_BYTES && isFreeing(bytes, correctForecast(bytes)), cause);
+    }
+
+    private static ServiceFailure refusal(boolean freeing, Throwable cause) {
+        return freeing
                 ? RefusalReason.LIMIT_EXCEEDED.failure("space is being freed: try again", cause)
                 : RefusalReason.STORAGE_FULL.failure("the drives are full", cause);
     }
@@ -149,6 +172,11 @@ public final class HistorySpaceGuard {
                 drive -> drive.bytesUntilFull() - drive.space().usableBytes());
         return bytes <= SEGMENT_BYTES
                 && bytes <= Room.forLargeObjects(room.drives(), garbage).objectBytes();
+    }
+
+    /** Deletes nothing, because it asks for no bytes. */
+    private boolean isOnItsWay(long bytes) {
+        return drop(0, bytes);
     }
 
     private boolean drop(long bytes, long minBytes) {

@@ -276,7 +276,7 @@ public final class ObjectPut {
             computed.add(Algorithm.SHA256);
         }
         long expectedBytes = content.length().orElse(1);
-        space.makeRoom(expectedBytes);
+        space.makeRoom(expectedBytes, () -> content.opener().apply(computed));
         try (BodyStream body = content.opener().apply(computed);
                 InputStream metered = quotas.meter(bucket, content.length().orElse(0), body)) {
             int stripeBytes =

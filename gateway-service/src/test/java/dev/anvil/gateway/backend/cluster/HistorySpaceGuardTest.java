@@ -1,5 +1,10 @@
 package dev.anvil.gateway.backend.cluster;
 
+import static org.assertj.core.api.Assertions.fail;
+import java.io.InputStream;
+import java.io.EOFException;
+import java.io.ByteArrayInputStream;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.v1.DropOldestHistoryResponse;
@@ -35,12 +40,14 @@ class HistorySpaceGuardTest {
     private final AtomicLong seconds = new AtomicLong();
 
     private ClusterView view = ClusterView.EMPTY;
+    private long dropped;
     private BooleanSupplier freesSpace = () -> false;
     private final HistorySpaceGuard guard = new HistorySpaceGuard(
             () -> view,
             placement,
             new FakeChannel().on(HistoryCatalogueGrpc.getDropOldestHistoryMethod(), request -> {
                 requested.add(request.getMinBytes() / GB + " to " + request.getBytes() / GB);
+                dropped = Math.max(dropped, request.getBytes());
                 return DropOldestHistoryResponse.newBuilder()
                         .setFreeSoon(freesSpace.getAsBoolean())
                         .build();
@@ -61,7 +68,7 @@ class HistorySpaceGuardTest {
             throws IOException {
         use(node(NodeState.UP, used, usable, dead));
 
-        guard.makeRoom(2 * GB);
+        guard.makeRoom(2 * GB, InputStream::nullInputStream);
 
         assertThat(String.join(", ", requested)).as(situation).isEqualTo(expected);
     }
@@ -70,7 +77,7 @@ class HistorySpaceGuardTest {
     void theAbsenceOfANodeWithRoomCostsNoHistory() throws IOException {
         use(node(NodeState.UP, 100, 0, 0), node(NodeState.DOWN, 100, 900, 0));
 
-        guard.makeRoom(GB);
+        guard.makeRoom(GB, InputStream::nullInputStream);
         var _ = guard.refusal(GB, new IOException());
 
         assertThat(requested).isEmpty();
@@ -92,6 +99,23 @@ class HistorySpaceGuardTest {
 
         assertThat(guard.refusal(1, new IOException()).refusal()).isEqualTo(RefusalReason.LIMIT_EXCEEDED);
         assertThat(guard.refusal(GB, new IOException()).refusal()).isEqualTo(RefusalReason.STORAGE_FULL);
+    }
+
+    @Test
+    void aLargeUploadCostsHistoryOnlyAfterItsContentHasArrived() throws IOException {
+        use(node(NodeState.UP, 1, 0, 0));
+        int bytes = 41_000_000;
+        freesSpace = () -> dropped > 0;
+
+        assertThatThrownBy(() -> guard.makeRoom(bytes, () -> new ByteArrayInputStream(new byte[1_000])))
+                .isInstanceOf(EOFException.class);
+        assertThat(dropped).isZero();
+
+        assertThatThrownBy(() -> guard.makeRoom(bytes, () -> new ByteArrayInputStream(new byte[bytes])))
+                .hasMessageContaining("try again");
+        assertThat(dropped).isGreaterThan(bytes);
+
+        guard.makeRoom(bytes, () -> fail("the retry needs its content"));
     }
 
     private void use(NodeView... nodes) {
