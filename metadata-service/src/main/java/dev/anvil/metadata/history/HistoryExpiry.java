@@ -158,15 +158,16 @@ public final class HistoryExpiry {
     }
 
     Step step(UUID bucket, @Nullable Instant before, int rows, long bytes, Cause cause) {
-        return database.statement(jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval, ?, ?)")
-                .param(bucket)
-                .param(SqlValues.timestamp(before))
-                .params(rows, SqlValues.interval(reclaimDelay), cause.name(), bytes)
-                .query((row, _) -> new Step(
-                        row.getInt("examined"),
-                        row.getLong("bytes"),
-                        row.getLong("metadata_bytes"),
-                        row.getLong("freed_bytes")))
-                .single());
+        return database.statement(
+                jdbc -> jdbc.sql("select * from expire_history(?, ?::timestamptz, ?, ?::interval, ?, ?)")
+                        .param(bucket)
+                        .param(SqlValues.timestamp(before))
+                        .params(rows, SqlValues.interval(reclaimDelay), cause.name(), bytes)
+                        .query((row, _) -> new Step(
+                                row.getInt("examined"),
+                                row.getLong("bytes"),
+                                row.getLong("metadata_bytes"),
+                                row.getLong("freed_bytes")))
+                        .single());
     }
 }

@@ -1,7 +1,5 @@
 package dev.anvil.gateway.backend.cluster;
 
-import java.io.IOException;
-import java.io.InputStream;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
 import dev.anvil.metadata.v1.DropOldestHistoryRequest;
@@ -15,6 +13,8 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeState;
 import io.grpc.Channel;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,8 @@
 package dev.anvil.gateway.backend.cluster;
 
-import static org.assertj.core.api.Assertions.fail;
-import java.io.InputStream;
-import java.io.EOFException;
-import java.io.ByteArrayInputStream;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.anvil.metadata.v1.DropOldestHistoryResponse;
 import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
@@ -19,7 +16,10 @@ import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.testkit.FakeChannel;
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -174,7 +174,8 @@ final class DriveServer {
         return List.of(
                 "port=" + server.port(),
                 "shared_buffers=32MB",
-                "max_wal_size=256MB",
+                // The log must fit into the reserve of a full drive.
+                "max_wal_size=64MB",
                 "min_wal_size=32MB",
                 // The sandbox has no access to /dev/shm, where the primary has its memory.
                 "dynamic_shared_memory_type=sysv",

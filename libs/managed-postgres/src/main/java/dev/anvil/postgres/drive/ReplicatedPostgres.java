@@ -571,7 +571,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
                         .put("disk", standby.place().disk().name()));
         Set<String> withSpace = new HashSet<>(setting.standbys());
         withSpace.removeAll(drives.lowOnSpace());
-        return new StandbySettings(setting.setting(), location.toString(), !setting.isReachedBy(withSpace));
+        return new StandbySettings(
+                setting.setting(), location.toString(), !setting.isReachedBy(withSpace), drives.needSmallLog());
     }
 
     private ControlSession session() throws SQLException {

@@ -201,6 +201,13 @@ final class StandbyDrives {
                 .toList();
     }
 
+    /** Returns whether the log of a standby is about to grow into the reserve of its drive. */
+    boolean needSmallLog() {
+        return usable.stream()
+                .anyMatch(place ->
+                        place.drive().active().isPresent() && place.findings().freeBytes() < 2 * HEADROOM_BYTES);
+    }
+
     /** Returns the names of the standbys whose disks are nearly full. */
     Set<String> lowOnSpace() {
         return drives.stream()

@@ -50,7 +50,7 @@ final class MemberServer {
     private static final String SLOT_PREFIX = "member_";
 
     /** Standbys have the quorum too, so that the first commit after a promotion waits. */
-    private static final StandbySettings BEFORE_PROMOTION = new StandbySettings(quorumOf(1), "", false);
+    private static final StandbySettings BEFORE_PROMOTION = new StandbySettings(quorumOf(1), "", false, false);
 
     record Progress(long endOfLog, Map<String, Long> standbys) {}
 
@@ -202,7 +202,7 @@ final class MemberServer {
                 throw new IOException(
                         "synchronous_standby_names is overridden in " + folder.data() + ": remove your value");
             }
-            configure(new StandbySettings(quorumOf(step.confirmations()), location, false));
+            configure(new StandbySettings(quorumOf(step.confirmations()), location, false, false));
         }
         List<String> standbys = slotsOfStandbys(step.roster());
         if (!settings.equals(before)

@@ -73,7 +73,7 @@ final class PrimarySettingsFile {
                         standbys.synchronousNames(),
                         Math.clamp(quarterOfFreeMegabytes, MIN_KEPT_LOG_MEGABYTES, MAX_KEPT_LOG_MEGABYTES),
                         standbys.location().replace("\\", "\\\\").replace("'", "''"),
-                        full || standbys.full() ? "on" + SMALL_LOG : "off",
+                        full || standbys.full() ? "on" + SMALL_LOG : "off" + (standbys.smallLog() ? SMALL_LOG : ""),
                         asStandby));
     }
 }

@@ -642,6 +642,18 @@ class ReplicatedPostgresIT {
     }
 
     @Test
+    void theLogOfACopyLeavesTheReserveOfAFullDrive() throws Throwable {
+        onSmallDisk(small -> {
+            fill(small, 256 << 20);
+            await().atMost(LIMIT).until(() -> sql("show max_wal_size").equals("64MB"));
+            for (int step = 0; step < 80; step++) {
+                sql("select pg_logical_emit_message(true, 'test', repeat('x', 4 << 20))");
+                await().atMost(LIMIT).until(() -> Files.getFileStore(small).getUsableSpace() > 128 << 20);
+            }
+        });
+    }
+
+    @Test
     void anOutdatedCopyGivesWayOnAFullDriveUnlessThePrimaryIsDamaged() throws Throwable {
         onSmallDisk(small -> {
             sql("create table written as select 1");
