@@ -220,6 +220,10 @@ final class ClusterNode implements Suite {
         }
     }
 
+    String output() {
+        return instance().process().output();
+    }
+
     /** Returns the UDP ports that the process uses. */
     Set<Integer> udpPorts() {
         return UdpPorts.of(pid());

@@ -149,10 +149,16 @@ class RollingRestartIT {
     }
 
     private static void awaitAllUp() {
-        Waiting.until(
-                "all members list all nodes as up",
-                ALL_UP,
-                () -> nodes.stream().allMatch(node -> node.counts().equals(Map.of("up", (long) NODES))));
+        try {
+            Waiting.until(
+                    "all members list all nodes as up",
+                    ALL_UP,
+                    () -> nodes.stream().allMatch(node -> node.counts().equals(Map.of("up", (long) NODES))));
+        } catch (AssertionError late) {
+            nodes.forEach(ClusterNode::requireRunning);
+            nodes.forEach(node -> System.out.println(node + " has printed:\n" + node.output()));
+            throw late;
+        }
     }
 
     private static void work(S3Client s3, int client, int round) {
