@@ -99,7 +99,8 @@ class SettingRecordsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"WORKER_CONCURRENCY", "DRAIN_CONCURRENCY", "LIFECYCLE_DAY", "SWEEP_EVERY", "SWEEP_MAX_SHARE"})
+            strings = {"WORKER_CONCURRENCY", "REBALANCE_CONCURRENCY", "LIFECYCLE_DAY", "SWEEP_EVERY", "SWEEP_MAX_SHARE"
+            })
     void valueOutOfRangeIsReportedWithItsVariable(String name, @TempDir Path data) {
         UpSettings settings = UpSettings.read(new UpOptions(data, Map.of()), Map.of("ANVIL_" + name, "-1"));
         assertThat(ServiceSettingsCheck.invalidIn(settings))
