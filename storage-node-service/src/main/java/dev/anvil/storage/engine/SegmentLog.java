@@ -129,7 +129,10 @@ final class SegmentLog implements AutoCloseable {
         int size = header.recordSize();
         Segment segment = segmentWithSpaceFor(size);
         long position = segment.end();
-        prepareZeros(position + size, size);
+        // The short end of a long shard does not indicate small writes, and the zeros would double its cost.
+        if (header.number() == 0 || size > SMALL_RECORD) {
+            prepareZeros(position + size, size);
+        }
         ByteBuffer[] buffers = new ByteBuffer[payload.length + 2];
         buffers[0] = header.encode(segment.salt(), position, segment.indexedEnd());
         System.arraycopy(payload, 0, buffers, 1, payload.length);

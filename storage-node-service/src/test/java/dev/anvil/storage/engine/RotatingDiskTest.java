@@ -145,6 +145,20 @@ final class RotatingDiskTest {
     }
 
     @Test
+    void shortEndsOfLongShardsAreNotPrecededByZeros() {
+        on.sealed(100);
+        head.reset();
+
+        for (int i = 0; i < 20; i++) {
+            ShardId shard = shards.id();
+            on.drive.append(shard, unit(shard, 0, UNIT));
+            commit(List.of(on.drive.appendLast(shard, unit(shard, 1, UNIT / 3), UNIT + UNIT / 3)));
+        }
+
+        assertThat(head.seeks).isOne();
+    }
+
+    @Test
     void pausedUploadHoldsNoMemoryAndContinues() {
         ShardId shard = shards.id();
         on.drive.append(shard, unit(shard, 0, UNIT));
