@@ -1,5 +1,7 @@
 package dev.anvil.gc.reclaim;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -82,7 +84,7 @@ final class ReclaimHandler implements TaskBatchHandler {
                     outcomes.put(task, new TaskOutcome.Done("the blob is live; nothing to reclaim"));
                 case BlobStatus.Dead status -> {
                     if (status.isReclaimable()) {
-                        dead.add(new DeadBlob(task, lease, status.layout(), new ArrayList<>(), new ArrayList<>()));
+                        dead.add(new DeadBlob(task, lease, status.layout(), new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>()));
                     } else {
                         outcomes.put(
                                 task, new TaskOutcome.Postponed(status.reclaimableIn(), "the blob may still be read"));
@@ -96,7 +98,10 @@ final class ReclaimHandler implements TaskBatchHandler {
         return outcomes;
     }
 
-    /** If a drive does not confirm, only the blobs with shards on it remain. */
+    /**
+     * If a drive does not confirm, only the blobs with shards on it remain. All drives are called at once: a busy one
+     * lets the call wait for its turn, and meanwhile the batch occupies a place that repairs need.
+     */
     private void deleteShards(List<DeadBlob> blobs) {
         Map<DriveId, List<DeadShard>> byDrive = new LinkedHashMap<>();
         for (DeadBlob blob : blobs) {
@@ -105,7 +110,11 @@ final class ReclaimHandler implements TaskBatchHandler {
                         .add(new DeadShard(blob, placement.shard()));
             }
         }
-        byDrive.forEach(this::deleteFromDrive);
+        CompletableFuture.allOf(byDrive.entrySet().stream()
+                        .map(drive -> CompletableFuture.runAsync(
+                                () -> deleteFromDrive(drive.getKey(), drive.getValue()), Thread::startVirtualThread))
+                        .toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 
     private void deleteFromDrive(DriveId drive, List<DeadShard> shards) {

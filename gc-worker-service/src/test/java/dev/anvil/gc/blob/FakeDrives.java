@@ -65,9 +65,11 @@ public final class FakeDrives implements DrivesClient {
         if (unreachable.contains(drive)) {
             throw new ShardException(ShardFailure.UNREACHABLE, "no answer");
         }
-        reasons.add(reason);
-        deletions.add(drive);
         onDelete.run();
-        on(drive).removeAll(Set.copyOf(gone));
+        synchronized (this) {
+            reasons.add(reason);
+            deletions.add(drive);
+            on(drive).removeAll(Set.copyOf(gone));
+        }
     }
 }

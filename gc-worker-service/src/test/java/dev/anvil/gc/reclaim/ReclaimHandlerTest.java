@@ -1,5 +1,7 @@
 package dev.anvil.gc.reclaim;
 
+import static org.awaitility.Awaitility.await;
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.ShardDeletionReason;
@@ -187,6 +189,17 @@ class ReclaimHandlerTest {
     }
 
     @Test
+    void waitsForTheTurnsOfAllDrivesAtOnce() {
+        AtomicInteger waiting = new AtomicInteger();
+        drives.onDelete = () -> {
+            waiting.incrementAndGet();
+            await().until(() -> waiting.get() == 6);
+        };
+
+        assertThat(outcomeOf(storeOnAllDrives())).isInstanceOf(TaskOutcome.Done.class);
+    }
+
+    @Test
     void absentDriveDelaysOnlyItsOwnBlobs() {
         BlobLayout elsewhere = catalogue.dead(store());
         six.clear();
@@ -229,10 +242,10 @@ class ReclaimHandlerTest {
     void lostLeaseStopsOnlyItsOwnBlob() {
         BlobLayout kept = storeOnAllDrives();
         BlobLayout lost = storeOnAllDrives();
-        AtomicBoolean held = new AtomicBoolean(true);
-        drives.onDelete = () -> held.set(drives.deletions.size() < 3);
+        AtomicInteger checks = new AtomicInteger();
+        LeaseCheck heldForThreeDrives = () -> checks.incrementAndGet() <= 3;
 
-        Map<Task, TaskOutcome> outcomes = handler.handle(Map.of(task(kept.blob()), HELD, task(lost.blob()), held::get));
+        Map<Task, TaskOutcome> outcomes = handler.handle(Map.of(task(kept.blob()), HELD, task(lost.blob()), heldForThreeDrives));
 
         assertThat(outcomes).containsOnlyKeys(task(kept.blob()));
         assertThat(of(kept, outcomes)).isInstanceOf(TaskOutcome.Done.class);
