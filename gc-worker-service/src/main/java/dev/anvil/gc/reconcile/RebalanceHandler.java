@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gc.reconcile;
 
+import java.util.concurrent.TimeUnit;
 import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.IdBytesConverter;
@@ -51,6 +52,8 @@ import org.springframework.stereotype.Component;
 final class RebalanceHandler implements TaskHandler {
     private static final int PAGE = 1_000;
     private static final Duration DELAY = Duration.ofSeconds(10);
+    /** A task waits this long for the previous one, so that ranges without moves follow each other at once. */
+    private static final Duration SHORT_RANGE = Duration.ofSeconds(2);
 
     /** @param previous the position from which a scan reaches this blob next */
     private record Move(BlobId previous, BlobLayout blob, Relocation plan, Future<MoveResult> result) {}
@@ -98,14 +101,17 @@ final class RebalanceHandler implements TaskHandler {
     public TaskOutcome handle(Task task, LeaseCheck lease) throws InterruptedException {
         RebalanceProgressReporter progress =
                 new RebalanceProgressReporter(catalogue, RebalanceRangeId.parse(task.subject()), clock);
-        if (progress.mayContinue() && place.tryAcquire()) {
+        boolean wasScanning = progress.isScanning();
+        if (progress.mayContinue() && place.tryAcquire(SHORT_RANGE.toMillis(), TimeUnit.MILLISECONDS)) {
             try {
                 new Run(progress, lease).run();
             } finally {
                 place.release();
             }
         }
-        return progress.range().getOpen()
+        // The scans of the other ranges can take days. The scheduler requests a new task after them.
+        boolean awaitsOthers = wasScanning && !progress.isScanning() && progress.range().getRanges() > 1;
+        return progress.range().getOpen() && !awaitsOthers
                 ? new TaskOutcome.Postponed(
                         DELAY, progress.range().getPaused() ? "rebalancing is paused" : "other work comes first")
                 : new TaskOutcome.Done("moved " + progress.movedBytes() + " bytes");

@@ -1,5 +1,6 @@
 package dev.anvil.gc.reconcile;
 
+import dev.anvil.runtime.membership.NodeRole;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
 import dev.anvil.admin.v1.RebalancingState;
@@ -37,7 +38,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Starts a pass when the drives change, or the last pass is old or has left work. It repeats the urgent scan while
- * drives are draining or blobs are exposed, and ensures that each open range has a task. Every worker does this, since
+ * drives are draining or blobs are exposed, and ensures that the next ranges have tasks. Every worker does this, since
  * the catalogue starts only one pass and the queue does not duplicate tasks.
  */
 @Component
@@ -45,8 +46,11 @@ final class RebalanceScheduler {
     /** With fewer blobs per drive, random differences within a range would cause moves that the whole does not need. */
     private static final long RANGE_BLOBS_PER_DRIVE = 10_000;
 
-    /** When the tasks are requested again, in case one was cancelled or has failed permanently. */
-    private static final Duration REQUEST_AGAIN = Duration.ofMinutes(10);
+    /** When the tasks are requested again, in case one has ended although its range is open. */
+    private static final Duration REQUEST_AGAIN = Duration.ofMinutes(1);
+
+    /** Beyond one for each node. A task that waits costs two commits every ten seconds, and a pass can take weeks. */
+    private static final int WAITING_TASKS = 3;
 
     private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofHours(1);
@@ -116,7 +120,7 @@ final class RebalanceScheduler {
         }
         if (request.hasRepeatMillis() || request.hasRescanMillis()) {
             pass = callOnce(() -> catalogue.startRebalancing(request.build()));
-            requestOpenRanges(now);
+            requestNextRanges(view.nodes(NodeRole.STORAGE).size() + WAITING_TASKS, now);
         }
     }
 
@@ -137,10 +141,10 @@ final class RebalanceScheduler {
         }
     }
 
-    private void requestOpenRanges(Instant now) {
+    private void requestNextRanges(int count, Instant now) {
         requested.values().removeIf(at -> at.plus(REQUEST_AGAIN).isBefore(now));
         // The blobs from an outage are the newest, and the most urgent.
-        for (int number : pass.getOpenRangesList().reversed()) {
+        for (int number : pass.getOpenRangesList().reversed().subList(0, Math.min(count, pass.getOpenRangesCount()))) {
             RebalanceRangeId range = new RebalanceRangeId(pass.getPass(), number);
             if (!requested.containsKey(range)) {
                 tasks.request(TaskType.REBALANCE, range.toString());

@@ -111,7 +111,7 @@ final class FakeRebalancing {
                 .setAfter(START)
                 .setScanAfter(scan.getAfter())
                 .setLast(IdBytesConverter.of(BlobId.create(clock.instant())))
-                .setRanges(1)
+                .setRanges(Math.max(1, openRanges.size()))
                 .setPaused(paused)
                 .setWaiting(waiting)
                 .build();

@@ -1,5 +1,6 @@
 package dev.anvil.gc.reconcile;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.blob.BlobStatus;
@@ -294,6 +295,23 @@ class RebalanceTest {
         advance(Duration.ofMinutes(11));
         scheduler.requestDueTasks();
         assertThat(rebalancing.requested).as("in case the task was cancelled").containsExactly(RANGE, RANGE);
+    }
+
+    @Test
+    void onlyTheNextRangesOfALargeStoreHaveTasks() throws InterruptedException {
+        RebalanceScheduler scheduler = schedulerOfThreeNodes();
+        rebalancing.openRanges = IntStream.range(0, 256).boxed().toList();
+        rebalancing.waiting = true;
+        scheduler.requestDueTasks();
+        maxAgeOfPassAfter(Duration.ofMinutes(1), scheduler);
+        assertThat(rebalancing.requested).hasSize(6);
+
+        assertThat(run()).as("after its urgent scan").isInstanceOf(TaskOutcome.Done.class);
+        assertThat(rebalancing.finished).isFalse();
+
+        rebalancing.openRanges = rebalancing.openRanges.subList(0, 255);
+        maxAgeOfPassAfter(Duration.ofSeconds(10), scheduler);
+        assertThat(rebalancing.requested).hasSize(7).endsWith(new RebalanceRangeId(RANGE.pass(), 249));
     }
 
     @Test

@@ -125,7 +125,8 @@ public final class RebalancingPassStore {
                             array(select distinct unnest(delayed_drives) from rebalance_range) as delayed_drives,
                             (select min(backup) from kept_blob) is not null as keeps_old_shards
                         from rebalancing, (
-                            select coalesce(array_agg(number order by number) filter (where is_open), '{}') as open,
+                            select coalesce(array_agg(number order by scan_after is not null, number)
+                                    filter (where is_open), '{}') as open,
                                 sum(moved_bytes)::bigint as moved,
                                 sum(failed_blobs)::bigint as failed,
                                 (sum(remaining_bytes) + count(*) filter (where remaining_bytes is null)
