@@ -210,7 +210,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
                 Objects.requireNonNull(data.toAbsolutePath().getParent()),
                 disks);
         // Also after Ctrl-C, because the new instance of Anvil runs in the background.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> launcher.close(this::printProgress)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> launcher.interrupt(this::printProgress)));
         try {
             List<String> names = new ArrayList<>();
             instances.forEach(instance -> names.add(instance.getFileName().toString()));

@@ -76,7 +76,7 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
                 Path.of("").toAbsolutePath(),
                 List.of());
         // Also after Ctrl-C or a failure, because Anvil runs in the background.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> launcher.close(this::printProgress)));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> launcher.interrupt(this::printProgress)));
         List<String> names = Stream.concat(Stream.of(StoreLauncher.ANVIL), launcher.rivals().stream())
                 .toList();
         ResultTable results = new ResultTable(small + " small and " + large + " large objects", names);

@@ -187,7 +187,15 @@ final class StoreLauncher {
         }
     }
 
-    /** Removes all stores, even if some of them fail. A shutdown hook may call this at any time. */
+    /** For a shutdown hook, which may run at any time. */
+    synchronized void interrupt(Consumer<String> messages) {
+        if (!closed) {
+            messages.accept("interrupted by a signal: the stores are removed, so the running measurement fails");
+        }
+        close(messages);
+    }
+
+    /** Removes all stores, even if some of them fail. */
     synchronized void close(Consumer<String> problems) {
         closed = true;
         try {
