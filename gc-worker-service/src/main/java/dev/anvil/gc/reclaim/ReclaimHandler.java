@@ -1,7 +1,5 @@
 package dev.anvil.gc.reclaim;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CompletableFuture;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -29,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.stereotype.Component;
 
 /**
@@ -84,7 +84,12 @@ final class ReclaimHandler implements TaskBatchHandler {
                     outcomes.put(task, new TaskOutcome.Done("the blob is live; nothing to reclaim"));
                 case BlobStatus.Dead status -> {
                     if (status.isReclaimable()) {
-                        dead.add(new DeadBlob(task, lease, status.layout(), new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>()));
+                        dead.add(new DeadBlob(
+                                task,
+                                lease,
+                                status.layout(),
+                                new CopyOnWriteArrayList<>(),
+                                new CopyOnWriteArrayList<>()));
                     } else {
                         outcomes.put(
                                 task, new TaskOutcome.Postponed(status.reclaimableIn(), "the blob may still be read"));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gc.reconcile;
 
-import java.util.concurrent.TimeUnit;
 import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.IdBytesConverter;
@@ -38,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
@@ -110,7 +110,8 @@ final class RebalanceHandler implements TaskHandler {
             }
         }
         // The scans of the other ranges can take days. The scheduler requests a new task after them.
-        boolean awaitsOthers = wasScanning && !progress.isScanning() && progress.range().getRanges() > 1;
+        boolean awaitsOthers =
+                wasScanning && !progress.isScanning() && progress.range().getRanges() > 1;
         return progress.range().getOpen() && !awaitsOthers
                 ? new TaskOutcome.Postponed(
                         DELAY, progress.range().getPaused() ? "rebalancing is paused" : "other work comes first")

@@ -1,6 +1,5 @@
 package dev.anvil.gc.reconcile;
 
-import dev.anvil.runtime.membership.NodeRole;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
 import dev.anvil.admin.v1.RebalancingState;
@@ -23,6 +22,7 @@ import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.placement.PlannerDrive;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeRole;
 import io.grpc.Channel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -128,11 +128,13 @@ final class RebalanceScheduler {
         request.setDrivesHash(drivesHash)
                 .setRangeBlobs(RANGE_BLOBS_PER_DRIVE * available.size())
                 .setRepeatMillis(maxAgeOfPass(now).toMillis());
-        Duration interval = checkInterval(now);
+        Duration interval = growingInterval(now, LONGEST_CHECK_INTERVAL);
         if (Duration.between(checked, now).abs().compareTo(interval) >= 0) {
             checked = now;
             if (status().getFailedBlobs() > 0) {
-                request.setRepeatMillis(Math.min(request.getRepeatMillis(), interval.toMillis()));
+                // A pass reads all blobs and wakes the disks, so a lasting obstacle ends up in the daily window.
+                Duration pause = DailyWindow.LOCAL.maxAge(now, growingInterval(now, Duration.ofDays(1)));
+                request.setRepeatMillis(Math.min(request.getRepeatMillis(), pause.toMillis()));
             }
             // A scan misses blobs that are committed after its start, and nodes that its worker does not see yet.
             if (status().getState() != RebalancingState.REBALANCING_STATE_PAUSED && hasExposedBlobs(available)) {
@@ -174,11 +176,11 @@ final class RebalanceScheduler {
     }
 
     /** Grows with the time since the last change, because some blobs cannot be moved until an operator acts. */
-    private Duration checkInterval(Instant now) {
+    private Duration growingInterval(Instant now, Duration longest) {
         return Duration.ofSeconds(Math.clamp(
                 Duration.between(changed, now).toSeconds() / 2,
                 SHORTEST_CHECK_INTERVAL.toSeconds(),
-                LONGEST_CHECK_INTERVAL.toSeconds()));
+                longest.toSeconds()));
     }
 
     /** Returns the status as it was at the last run. */

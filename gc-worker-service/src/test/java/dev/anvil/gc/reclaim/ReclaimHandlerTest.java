@@ -1,8 +1,7 @@
 package dev.anvil.gc.reclaim;
 
-import static org.awaitility.Awaitility.await;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.catalogue.blob.BlobStatus;
@@ -39,7 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -245,7 +244,8 @@ class ReclaimHandlerTest {
         AtomicInteger checks = new AtomicInteger();
         LeaseCheck heldForThreeDrives = () -> checks.incrementAndGet() <= 3;
 
-        Map<Task, TaskOutcome> outcomes = handler.handle(Map.of(task(kept.blob()), HELD, task(lost.blob()), heldForThreeDrives));
+        Map<Task, TaskOutcome> outcomes =
+                handler.handle(Map.of(task(kept.blob()), HELD, task(lost.blob()), heldForThreeDrives));
 
         assertThat(outcomes).containsOnlyKeys(task(kept.blob()));
         assertThat(of(kept, outcomes)).isInstanceOf(TaskOutcome.Done.class);

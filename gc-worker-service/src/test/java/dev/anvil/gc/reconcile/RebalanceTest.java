@@ -1,6 +1,5 @@
 package dev.anvil.gc.reconcile;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.blob.BlobStatus;
@@ -10,6 +9,7 @@ import dev.anvil.metadata.v1.ReportRangeRequest;
 import dev.anvil.metadata.v1.StartRebalancingRequest;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DailyWindow;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
@@ -27,6 +27,7 @@ import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -339,8 +341,23 @@ class RebalanceTest {
         assertThat(maxAgeOfPassAfter(Duration.ofMinutes(1), scheduler)).hasMinutes(1);
         assertThat(maxAgeOfPassAfter(Duration.ofMinutes(8), scheduler)).hasMinutes(5);
         rebalancing.failedBlobs = 0;
-        assertThat(maxAgeOfPassAfter(Duration.ofHours(3), scheduler)).hasHours(1);
+        assertThat(maxAgeOfPassAfter(Duration.ofHours(3), scheduler)).hasMinutes(95);
         assertThat(maxAgeOfPassAfter(Duration.ofHours(3), scheduler)).isEqualTo(EVERY);
+    }
+
+    @Test
+    void blobThatNeverMovesCostsOnePassInTheDailyWindow() {
+        RebalanceScheduler scheduler = schedulerOfThreeNodes();
+        rebalancing.openRanges = List.of();
+        rebalancing.failedBlobs = 1;
+        scheduler.requestDueTasks();
+        maxAgeOfPassAfter(Duration.ofDays(3), scheduler);
+
+        for (int hour = 0; hour < 24; hour++) {
+            Duration maxAge = maxAgeOfPassAfter(Duration.ofHours(1), scheduler);
+            Duration sinceWindow = DailyWindow.LOCAL.maxAge(now, Duration.ofDays(1));
+            assertThat(maxAge).isEqualTo(Collections.min(List.of(EVERY, sinceWindow)));
+        }
     }
 
     @Test
