@@ -11,9 +11,11 @@ import java.nio.ByteBuffer;
 /** Reads blobs, even if some of their shards are missing. {@link StripeReader} provides the stripes. Thread-safe. */
 public final class BlobReader {
     private final BlobIoContext context;
+    private final ReadBalancer balancer;
 
     BlobReader(BlobIoContext context) {
         this.context = context;
+        this.balancer = new ReadBalancer(context.drives());
     }
 
     /**
@@ -37,11 +39,13 @@ public final class BlobReader {
         int first = stripes.stripeAt(range.offset());
         int last = stripes.stripeAt(range.end() - 1);
         SlotSet wanted = wanted(blob, stripes, range, first, last);
-        try (StripeReader source = new StripeReader(context, blob, first, last + 1, wanted, SlotSet.NONE, damage)) {
+        try (ReadBalancer.Selection selection = balancer.select(blob, range, wanted);
+                StripeReader source =
+                        new StripeReader(context, blob, first, last + 1, selection.slots(), SlotSet.NONE, damage)) {
             boolean degraded = false;
             while (source.hasNext()) {
                 Stripe stripe = source.next();
-                if (!degraded && !stripe.present().containsAll(wanted)) {
+                if (!degraded && !stripe.present().containsAll(selection.slots())) {
                     degraded = true;
                     context.statistics().add(Event.DEGRADED_READ, 1);
                 }

@@ -19,6 +19,10 @@ public interface DrivesClient {
         return false;
     }
 
+    default boolean isRotating(DriveId drive) {
+        return false;
+    }
+
     /**
      * Whether the drive is expected to respond: false if it is known to be down or has just failed repeatedly. This is
      * only a hint for the order in which drives are tried and for timeouts.

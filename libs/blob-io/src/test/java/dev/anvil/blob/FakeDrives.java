@@ -42,6 +42,7 @@ final class FakeDrives implements DrivesClient {
         volatile boolean promising = true;
         volatile boolean suspect;
         volatile boolean slow;
+        volatile boolean rotating;
         volatile int node;
         volatile int reads;
         volatile int largestCredit;
@@ -93,6 +94,11 @@ final class FakeDrives implements DrivesClient {
     @Override
     public boolean isSlow(DriveId drive) {
         return get(drive).slow;
+    }
+
+    @Override
+    public boolean isRotating(DriveId drive) {
+        return get(drive).rotating;
     }
 
     @Override

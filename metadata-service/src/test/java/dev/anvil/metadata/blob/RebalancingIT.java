@@ -291,7 +291,9 @@ class RebalancingIT {
         assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_PAUSED);
         passes.setPaused(false);
         report(range(number, 1).setScan(ENDED));
-        assertThat(passes.current().getOpenRangesList()).as("the least urgent first").startsWith(1, 0);
+        assertThat(passes.current().getOpenRangesList())
+                .as("the least urgent first")
+                .startsWith(1, 0);
         pass.getOpenRangesList().forEach(range -> report(range(number, range).setScan(ENDED)));
         assertThat(report(range(number, 0)).getWaiting()).isFalse();
         CATALOGUE.database.update("update census_range set window_places = 1");

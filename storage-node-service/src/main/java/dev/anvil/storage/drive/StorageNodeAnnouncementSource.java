@@ -99,7 +99,8 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                         status.usableBytes(), status.garbageBytes(), status.indexBytes(), status.preparedBytes()),
                 new DriveView.Details(folder(open), open.device(), problem(status), open.replaced(), false),
                 speed.latencyMicros(),
-                speed.slow());
+                speed.slow(),
+                open.drive().isRotating());
     }
 
     private static String folder(LocalDrive drive) {

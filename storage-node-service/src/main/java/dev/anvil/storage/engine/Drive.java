@@ -327,6 +327,10 @@ public final class Drive implements AutoCloseable {
         }
     }
 
+    public boolean isRotating() {
+        return directory.isRotating();
+    }
+
     public Superblock superblock() {
         return superblock;
     }

@@ -36,6 +36,11 @@ public final class MembershipDriveAddresses implements DriveAddresses {
     }
 
     @Override
+    public boolean isRotating(DriveId drive) {
+        return view.get().isRotating(drive);
+    }
+
+    @Override
     public boolean isUp(DriveId drive) {
         return placement
                 .current()

@@ -32,6 +32,10 @@ public interface DriveAddresses {
         return false;
     }
 
+    default boolean isRotating(DriveId drive) {
+        return false;
+    }
+
     /**
      * Waits for a call that has a deadline, but cancels it if it takes long and its drive is not up.
      *

@@ -80,6 +80,11 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     }
 
     @Override
+    public boolean isRotating(DriveId drive) {
+        return addresses.isRotating(drive);
+    }
+
+    @Override
     public boolean isLikelyReachable(DriveId drive) {
         DriveConnection known = links.get(drive);
         boolean failing = known != null && (!known.isLikelyReachable() || (known.cannotConnect() && isSuspect(drive)));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -88,9 +89,17 @@ public record ClusterView(
     }
 
     public boolean isSlow(DriveId id) {
+        return matches(id, DriveView::slow);
+    }
+
+    public boolean isRotating(DriveId id) {
+        return matches(id, DriveView::rotating);
+    }
+
+    private boolean matches(DriveId id, Predicate<DriveView> condition) {
         NodeView node = nodesByDrive.get(id);
         for (DriveView drive : node == null ? List.<DriveView>of() : node.drives()) {
-            if (drive.slow() && drive.id().equals(id)) {
+            if (condition.test(drive) && drive.id().equals(id)) {
                 return true;
             }
         }

@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param diskId equal for drives on the same disk, or {@link #UNKNOWN_DISK}
  * @param latencyMicros how long the disk needs to flush a block; 0 if that was not measured
  * @param slow whether the disk is much slower than its peers
+ * @param rotating whether the node treats the disk as one that seeks
  */
 public record DriveView(
         DriveId id,
@@ -20,7 +21,8 @@ public record DriveView(
         Space space,
         Details details,
         long latencyMicros,
-        boolean slow) {
+        boolean slow,
+        boolean rotating) {
     public static final long UNKNOWN_DISK = 0;
 
     /** A drive copies a segment to gain less than this part of it only until it has room for one segment. */
@@ -83,7 +85,7 @@ public record DriveView(
             long diskId,
             Space space,
             Details details) {
-        this(id, capacityBytes, usedBytes, writable, readable, diskId, space, details, 0, false);
+        this(id, capacityBytes, usedBytes, writable, readable, diskId, space, details, 0, false, false);
     }
 
     /** For a drive that has its file system to itself. */
@@ -130,7 +132,7 @@ public record DriveView(
 
     public DriveView asReadOnly() {
         return new DriveView(
-                id, capacityBytes, usedBytes, false, readable, diskId, space, details, latencyMicros, slow);
+                id, capacityBytes, usedBytes, false, readable, diskId, space, details, latencyMicros, slow, rotating);
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
@@ -145,6 +147,7 @@ public record DriveView(
                 space,
                 other.details,
                 latencyMicros,
-                other.slow));
+                other.slow,
+                other.rotating));
     }
 }

@@ -121,6 +121,7 @@ public final class MembershipProtoConverter {
                 .setLoading(drive.details().loading())
                 .setLatencyMicros(drive.latencyMicros())
                 .setSlow(drive.slow())
+                .setRotating(drive.rotating())
                 .setReplacedDriveId(
                         drive.details().replaced().map(DriveId::toString).orElse(""))
                 .build();
@@ -145,7 +146,8 @@ public final class MembershipProtoConverter {
                                 .map(DriveId::parse),
                         drive.getLoading()),
                 drive.getLatencyMicros(),
-                drive.getSlow());
+                drive.getSlow(),
+                drive.getRotating());
     }
 
     public static Role role(NodeRole role) {
