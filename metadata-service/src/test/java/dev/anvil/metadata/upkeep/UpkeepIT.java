@@ -58,6 +58,26 @@ class UpkeepIT {
     }
 
     @Test
+    void replicaThatDidNotWriteTheLastEpochDoesNotHideARestore() {
+        try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
+            Upkeep upkeep = new Upkeep(catalogue.database, catalogue.usage, Optional.empty(), Duration.ofDays(1));
+            upkeep.advanceEpoch();
+            long ofBackup = epoch(catalogue);
+            for (int round = 0; round < 10; round++) {
+                upkeep.advanceEpoch();
+            }
+            catalogue.database.update(
+                    "update catalogue set epoch = epoch + 10, advanced_by = pg_current_xact_id()::text::bigint");
+            upkeep.advanceEpoch();
+
+            catalogue.database.update("update catalogue set epoch = ?", ofBackup);
+            upkeep.advanceEpoch();
+
+            assertThat(epoch(catalogue)).isEqualTo(ofBackup + 1);
+        }
+    }
+
+    @Test
     void backupLosesTheDrivesOfDecommissionedNodesButNotOfStoppedOnes() {
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
             Upkeep upkeep = new Upkeep(catalogue.database, catalogue.usage, Optional.empty(), Duration.ofDays(1));

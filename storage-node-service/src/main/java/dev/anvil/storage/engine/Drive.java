@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine;
 
+import java.util.concurrent.Executor;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
@@ -342,7 +343,7 @@ public final class Drive implements AutoCloseable {
      */
     public void append(ShardId shard, UnitData unit) {
         RecordHeader header = checkedHeader(RecordType.UNIT, shard, unit);
-        if (directory.isRotating() && unit.stripe() == 0 && header.length() == RunBuffers.BYTES) {
+        if (directory.isRotating() && unit.stripe() == 0 && header.length() == directory.runBuffers().unitBytes()) {
             runs.begin(shard);
         }
         if (!gather(shard, header, unit)) {
@@ -658,6 +659,11 @@ public final class Drive implements AutoCloseable {
 
     private boolean isOpen() {
         return closing.getCount() > 0;
+    }
+
+    /** Lets a simulation decide when each run is written. */
+    void writeRunsOn(Executor inOrder) {
+        runs.setThread(inOrder);
     }
 
     void checkpoint() {

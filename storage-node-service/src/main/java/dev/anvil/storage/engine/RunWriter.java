@@ -56,7 +56,7 @@ final class RunWriter {
     }
 
     private final RunBuffers buffers;
-    private final Executor thread;
+    private Executor thread;
     private final ReentrantLock driveLock;
     private final Consumer<ShardId> abortInLog;
     private final DriveHealth health;
@@ -94,6 +94,10 @@ final class RunWriter {
         this.clock = clock;
     }
 
+    synchronized void setThread(Executor inOrder) {
+        thread = inOrder;
+    }
+
     /** Lets all units of a shard that begins now pass through this writer. */
     synchronized void begin(ShardId id) {
         if (shards.size() < settings.maxOpenShards()) {
@@ -111,7 +115,7 @@ final class RunWriter {
         if (shard == null) {
             return false;
         }
-        if (length > RunBuffers.BYTES) {
+        if (length > buffers.unitBytes()) {
             throw new ShardRefused(id, "has a unit that is longer than its first one");
         }
         health.requireWritable();

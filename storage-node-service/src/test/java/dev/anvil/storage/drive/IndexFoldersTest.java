@@ -1,6 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.drive;
 
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.index.IndexStore;
+import dev.anvil.testkit.LoopDisk;
+import dev.anvil.testkit.Machine;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.util.NavigableMap;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
@@ -37,6 +46,36 @@ class IndexFoldersTest {
         IndexFolders folders = IndexFolders.of(setting, Optional.of(ssd), _ -> onSsd);
 
         assertThat(folders.prepare(drive, superblock, rotating).isPresent()).isEqualTo(used);
+    }
+
+    @Test
+    @RunsIn(Level.DRIVES)
+    void anIndexReturnsToItsDriveWhenTheSsdIsFull() throws IOException {
+        Machine.assumeLoopDevices();
+        LoopDisk disk = new LoopDisk(ssd.resolve("image"), ssd.resolve("mounted"));
+        IndexFolders folders = IndexFolders.of(disk.folder().toString(), Optional.empty(), _ -> false);
+        NavigableMap<byte[], byte[]> rows = IndexStore.newRows();
+        rows.put(new byte[] {1}, new byte[] {2});
+        disk.mount();
+        try {
+            try (IndexStore index = openIndex(folders)) {
+                assertThat(index.write(rows)).isTrue();
+                disk.fill();
+                assertThatThrownBy(() -> index.write(rows)).isInstanceOf(IOException.class);
+            }
+            try (IndexStore index = openIndex(folders)) {
+                assertThat(index.get(new byte[] {1})).containsExactly(2);
+                assertThat(index.write(rows)).isTrue();
+            }
+        } finally {
+            disk.unmount();
+        }
+    }
+
+    private IndexStore openIndex(IndexFolders folders) throws IOException {
+        FileSystemDriveDirectory directory = new FileSystemDriveDirectory(drive, FileSystemDriveDirectory.DirectIo.NONE, 1, new SharedFileSystemSpace());
+        folders.prepare(drive, superblock, true).ifPresent(directory::setIndexes);
+        return directory.openIndex(superblock.drive());
     }
 
     @Test

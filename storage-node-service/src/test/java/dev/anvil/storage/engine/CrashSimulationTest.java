@@ -1,5 +1,9 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.RunBuffers;
+import java.util.stream.IntStream;
+import java.util.Queue;
+import java.util.ArrayDeque;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
@@ -33,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
  * deleted one does not exist, and any other shard is either complete or does not exist.
  * After a pass of the wiper, no file has the content of a shard that does not exist.
+ * Half of the disks rotate. Their runs are written at random moments, while several uploads alternate.
  * The index is sometimes lost or replaced by an older one, and must always equal one that is rebuilt from the segments.
  */
 @RunsIn({Level.CI, Level.MODELS})
@@ -41,6 +46,8 @@ class CrashSimulationTest {
     private static final int ROUNDS_PER_RUN = 12;
     private static final int STEPS_PER_ROUND = 60;
 
+    private static final int GATHERED_UNIT = 700;
+    private static final int RUN_MEMORY = 12 * GATHERED_UNIT;
     private static final DriveSettings SETTINGS =
             new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 64, Duration.ofSeconds(30), 0.3, Duration.ofSeconds(1));
 
@@ -69,6 +76,8 @@ class CrashSimulationTest {
         OPEN
     }
 
+    private record Upload(Shard shard, int nextStripe) {}
+
     private static final class Simulation {
         private final SplittableRandom random;
         private final Shards shards;
@@ -76,6 +85,9 @@ class CrashSimulationTest {
         private final Map<ShardId, Shard> written = new HashMap<>();
         private final Map<ShardId, Fate> fates = new HashMap<>();
         private final List<Runnable> acknowledgements = new ArrayList<>();
+        private final List<Upload> uploads = new ArrayList<>();
+        private final Queue<Runnable> waitingRuns = new ArrayDeque<>();
+        private final boolean rotates;
         private Instant now = Instant.parse("2026-01-01T00:00:00Z");
         private final int flips;
         private int flipped;
@@ -88,13 +100,19 @@ class CrashSimulationTest {
             this.flips = flips;
             random = new SplittableRandom(seed);
             shards = new Shards(random);
+            rotates = random.nextBoolean();
             disk = new FakeDisk(random);
             new SuperblockStore(disk).write(superblock);
             drive = open();
         }
 
         private Drive open() throws IOException {
-            return Drive.openWithoutThreads(disk, superblock, SETTINGS, () -> now, random);
+            uploads.clear();
+            waitingRuns.clear();
+            disk.rotate(rotates ? new RunBuffers(RUN_MEMORY, GATHERED_UNIT) : RunBuffers.NONE);
+            Drive opened = Drive.openWithoutThreads(disk, superblock, SETTINGS, () -> now, random);
+            opened.writeRunsOn(waitingRuns::add);
+            return opened;
         }
 
         void run() throws IOException {
@@ -123,7 +141,7 @@ class CrashSimulationTest {
 
         private void step() {
             try {
-                switch (random.nextInt(16)) {
+                switch (random.nextInt(rotates ? 22 : 16)) {
                     case 0, 1, 2, 3 -> write();
                     case 4 -> writeWithoutSeal();
                     case 5, 6 -> delete();
@@ -136,7 +154,9 @@ class CrashSimulationTest {
                         drive.wipe();
                     }
                     case 14 -> drive.checkpoint();
-                    default -> drive.maintain();
+                    case 15 -> drive.maintain();
+                    case 16, 17, 18 -> IntStream.range(0, 4).forEach(_ -> continueAnUpload());
+                    default -> Optional.ofNullable(waitingRuns.poll()).ifPresent(Runnable::run);
                 }
             } catch (StorageFailure e) {
                 // An injected failure: either the drive has failed, or this shard was refused and its state is still
@@ -161,7 +181,41 @@ class CrashSimulationTest {
         private void write() {
             Shard shard = randomShard();
             fates.put(shard.id(), Fate.UNKNOWN);
-            whenDone(Shards.write(drive, shard, random.nextBoolean()), () -> {
+            acknowledgeWhen(Shards.write(drive, shard, random.nextBoolean()), shard);
+        }
+
+        private void continueAnUpload() {
+            if (uploads.size() < 4) {
+                Shard shard = shards.shard(IntStream.range(0, random.nextInt(2, 7)).map(_ -> GATHERED_UNIT).toArray());
+                written.put(shard.id(), shard);
+                fates.put(shard.id(), Fate.OPEN);
+                uploads.add(new Upload(shard, 0));
+            }
+            // Otherwise this thread would wait for a buffer that only it can free.
+            while (disk.runBuffers().usedBytes() == RUN_MEMORY) {
+                waitingRuns.remove().run();
+            }
+            Upload upload = uploads.remove(random.nextInt(uploads.size()));
+            Shard shard = upload.shard();
+            UnitData unit = UnitData.of(upload.nextStripe(), ByteBuffer.wrap(shard.units().get(upload.nextStripe())));
+            try {
+                if (random.nextInt(20) == 0) {
+                    drive.abort(shard.id());
+                } else if (unit.stripe() < shard.units().size() - 1) {
+                    drive.append(shard.id(), unit);
+                    uploads.add(new Upload(shard, unit.stripe() + 1));
+                } else {
+                    fates.put(shard.id(), Fate.UNKNOWN);
+                    acknowledgeWhen(drive.appendLast(shard.id(), unit, shard.length()), shard);
+                }
+            } catch (StorageFailure.ShardNotOpen _) {
+                // The upload has paused for too long.
+                fates.put(shard.id(), Fate.OPEN);
+            }
+        }
+
+        private void acknowledgeWhen(CompletableFuture<Void> durable, Shard shard) {
+            whenDone(durable, () -> {
                 if (fates.get(shard.id()) == Fate.UNKNOWN) {
                     fates.put(shard.id(), Fate.ACKNOWLEDGED);
                 }
@@ -184,6 +238,7 @@ class CrashSimulationTest {
         private Shard randomShard() {
             int units = random.nextInt(4) == 0 ? random.nextInt(1, 6) : 1;
             int[] lengths = random.ints(units, 0, random.nextInt(8) == 0 ? 20_000 : 2_000)
+                    .map(length -> length == GATHERED_UNIT ? length + 1 : length)
                     .toArray();
             // Some shards need several rows of the index.
             Shard shard = shards.shard(

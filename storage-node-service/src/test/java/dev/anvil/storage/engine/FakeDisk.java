@@ -180,6 +180,10 @@ final class FakeDisk implements DriveDirectory {
         file(name).badSectors.add(position / SECTOR);
     }
 
+    void damageSectorBelowTheCache(String name, long position) {
+        file(name).cachedBadSectors.add(position / SECTOR);
+    }
+
     /** Flips a random bit in a segment, if there is one. */
     void flipSomeBit() {
         List<Map.Entry<String, FakeFile>> segments = visible.entrySet().stream()
@@ -334,6 +338,7 @@ final class FakeDisk implements DriveDirectory {
         FakeFile file = file(name);
         FakeFile stored = new FakeFile(this, file.stored());
         stored.badSectors.addAll(file.badSectors);
+        stored.badSectors.addAll(file.cachedBadSectors);
         return stored;
     }
 
@@ -509,6 +514,7 @@ final class FakeDisk implements DriveDirectory {
 
         private final List<Change> unsynced = new ArrayList<>();
         private final Set<Long> badSectors = new HashSet<>();
+        private final Set<Long> cachedBadSectors = new HashSet<>();
 
         FakeFile(FakeDisk disk, Bytes content) {
             this.disk = disk;

@@ -37,12 +37,12 @@ class IdleDriveTest {
 
     @Test
     void aSingleWriteIsEnoughToRecognizeACatalogueFromBeforeIt() {
-        maintainAtEpoch(2);
+        IntStream.rangeClosed(2, 4).forEach(this::maintainAtEpoch);
         on.sealed(1_000);
-        maintainAtEpoch(2);
-        maintainAtEpoch(3);
+        maintainAtEpoch(4);
+        maintainAtEpoch(5);
 
-        assertThatThrownBy(() -> on.drive.requireUpToDate(new CatalogueStamp(CATALOGUE, 2)))
+        assertThatThrownBy(() -> on.drive.requireUpToDate(new CatalogueStamp(CATALOGUE, 4)))
                 .isInstanceOf(StorageFailure.CatalogueRolledBack.class);
     }
 

@@ -236,6 +236,16 @@ final class RotatingDiskTest {
                 .isEqualTo(RecordHeader.of(RecordType.SEAL, ids.getFirst(), 1).withTotal(UNIT));
     }
 
+    @Test
+    void closedDriveReturnsTheBuffersOfItsUploads() throws IOException {
+        ShardId shard = shards.id();
+        on.drive.append(shard, unit(shard, 0, UNIT));
+
+        on.drive.close();
+
+        assertThat(buffers.usedBytes()).isZero();
+    }
+
     private void pause() {
         on.now = on.now.plus(RunWriter.MAX_PAUSE).plusSeconds(1);
         on.drive.maintain();

@@ -1,5 +1,8 @@
 package dev.anvil.storage.engine;
 
+import java.nio.ByteBuffer;
+import dev.anvil.model.Urgency;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.DailyWindow;
@@ -62,6 +65,18 @@ class ScrubTest {
         fixture.assertReadable(List.of(shard));
         fixture.drive.scrub();
         assertThat(fixture.drive.corrupt(10)).containsExactly(shard.id());
+        assertThatThrownBy(() -> fixture.drive.read(shard.id(), 0, 1, Urgency.REPAIR, ByteBuffer::allocate))
+                .isInstanceOf(StorageFailure.ShardCorrupt.class);
+    }
+
+    @Test
+    void unreadableSectorBelowThePageCacheCostsOnlyItsShard() {
+        List<Shards.Shard> shards = fixture.fill(3, UNIT);
+        fixture.disk.damageSectorBelowTheCache(Segment.nameOf(1), 6_000);
+
+        fixture.drive.scrub();
+
+        assertThat(fixture.drive.corrupt(10)).containsExactly(shards.get(1).id());
     }
 
     @Test

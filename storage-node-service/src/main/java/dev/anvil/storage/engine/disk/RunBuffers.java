@@ -17,12 +17,23 @@ public final class RunBuffers {
     private static final int MAX_PER_DRIVE = 192;
 
     private final long maxBytes;
+    private final int unitBytes;
     private volatile int driveCount = 1;
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
     private long taken;
 
     public RunBuffers(long maxBytes) {
+        this(maxBytes, BYTES);
+    }
+
+    /** Simulations use shorter units. */
+    public RunBuffers(long maxBytes, int unitBytes) {
         this.maxBytes = maxBytes;
+        this.unitBytes = unitBytes;
+    }
+
+    public int unitBytes() {
+        return unitBytes;
     }
 
     public void setDriveCount(int count) {
@@ -31,12 +42,12 @@ public final class RunBuffers {
 
     /** Each drive keeps to its part, so that a drive that hangs cannot take the buffers of the others. */
     public int perDrive() {
-        return Math.clamp(maxBytes / driveCount / BYTES, 1, MAX_PER_DRIVE);
+        return Math.clamp(maxBytes / driveCount / unitBytes, 1, MAX_PER_DRIVE);
     }
 
     public synchronized ByteBuffer take() {
         ByteBuffer buffer =
-                free.isEmpty() ? ByteBuffer.allocateDirect(BYTES) : free.pop().clear();
+                free.isEmpty() ? ByteBuffer.allocateDirect(unitBytes) : free.pop().clear();
         taken++;
         return buffer;
     }
@@ -47,7 +58,7 @@ public final class RunBuffers {
     }
 
     public synchronized long usedBytes() {
-        return taken * BYTES;
+        return taken * unitBytes;
     }
 
     /** The next garbage collection frees them. */
