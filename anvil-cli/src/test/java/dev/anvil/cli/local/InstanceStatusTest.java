@@ -32,7 +32,7 @@ class InstanceStatusTest {
     void showsSpaceRedundancyAndTheFolderOfAFailedDrive() {
         assertThat(instance().text(false, false))
                 .contains(
-                        "1.0 KiB used, 3.0 MiB free, which is room for 1.0 MiB of objects",
+                        "1.0 KiB used, 3.0 MiB free, which is room for 1.0 MiB of objects above 257 KiB",
                         "or 512.0 KiB of objects up to 64 KiB")
                 .contains("1.5 MiB of the free space cannot be used", "1.0 KiB history")
                 .contains("4+2. Survives the loss of 1 more disk. 1 drive is missing.")

@@ -47,7 +47,7 @@ public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
      * Replaces each slow drive by another one of its node, or else leaves it out together with one data shard. The
      * parity stays and no node gains a shard, so the blob survives every failure that it would survive with this plan.
      */
-    WritePlan avoiding(Predicate<DriveId> isSlow, List<DriveId> available, Function<DriveId, ?> nodeOf) {
+    public WritePlan avoiding(Predicate<DriveId> isSlow, List<DriveId> available, Function<DriveId, ?> nodeOf) {
         List<DriveId> chosen = new ArrayList<>(drives);
         int data = scheme.data();
         for (DriveId drive : drives) {

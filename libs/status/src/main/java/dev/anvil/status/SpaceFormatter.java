@@ -15,7 +15,7 @@ public final class SpaceFormatter {
     public static String room(SpaceDescription space) {
         return bytes(space.getRoomBytes()) + " of objects"
                 + (isNotable(space.getRoomBytes() - space.getRoomForSmallBytes(), space)
-                        ? ", or " + bytes(space.getRoomForSmallBytes()) + " of objects up to 64 KiB"
+                        ? " above 257 KiB, or " + bytes(space.getRoomForSmallBytes()) + " of objects up to 64 KiB"
                         : "");
     }
 

@@ -63,19 +63,24 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
     }
 
     static Room forLargeObjects(PlacementView placement, Map<DriveId, Long> free) {
-        return fill(placement, new HashMap<>(free), UnaryOperator.identity());
+        return forLargeObjects(placement, free, Set.of());
     }
 
-    static Room forSmallObjects(PlacementView placement, Map<DriveId, Long> free) {
-        return fill(placement, new HashMap<>(free), WritePlan::asCopies);
+    /** @param slow the drives that writes avoid, which may cost space */
+    static Room forLargeObjects(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow) {
+        return fill(placement, new HashMap<>(free), slow, UnaryOperator.identity());
     }
 
-    private static Room fill(PlacementView placement, Map<DriveId, Long> free, UnaryOperator<WritePlan> layout) {
+    static Room forSmallObjects(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow) {
+        return fill(placement, new HashMap<>(free), slow, WritePlan::asCopies);
+    }
+
+    private static Room fill(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
         double objectBytes = 0;
         double protectedBytes = 0;
         PlacementView view = placement.withWritable(free.keySet());
         while (view.acceptsBlobs()) {
-            List<WritePlan> sample = sample(view, layout);
+            List<WritePlan> sample = sample(view, slow, layout);
             int data = sample.getFirst().scheme().data();
             int shards = sample.getFirst().drives().size();
             double added = fillNextDrives(sample, free) * data / shards;
@@ -90,12 +95,12 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         return new Room(Math.round(objectBytes), Math.round(protectedBytes), unusable);
     }
 
-    private static List<WritePlan> sample(PlacementView view, UnaryOperator<WritePlan> layout) {
+    private static List<WritePlan> sample(PlacementView view, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
         RedundancyScheme scheme = view.schemeForWriting().orElseThrow();
         LongFunction<List<DriveId>> candidates =
                 number -> view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number)));
-        Function<List<DriveId>, WritePlan> plan = drives -> layout.apply(WritePlan.of(
-                scheme, drives, drive -> view.drive(drive).orElseThrow().node()));
+        Function<DriveId, NodeId> nodeOf = drive -> view.drive(drive).orElseThrow().node();
+        Function<List<DriveId>, WritePlan> plan = drives -> layout.apply(WritePlan.of(scheme, drives, nodeOf).avoiding(slow::contains, drives, nodeOf));
         List<DriveId> first = candidates.apply(0);
         boolean usesAllDrives = plan.apply(first).drives().size() == first.size();
         return LongStream.range(0, usesAllDrives ? 1 : DRAWS / first.size())

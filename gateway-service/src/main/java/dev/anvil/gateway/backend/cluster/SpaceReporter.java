@@ -1,5 +1,7 @@
 package dev.anvil.gateway.backend.cluster;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
 import dev.anvil.admin.v1.GetSpaceRequest;
@@ -24,7 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SpaceReporter implements Supplier<SpaceDescription> {
     /** The result is kept, because it takes a noticeable time for thousands of drives. */
-    private record Rooms(PlacementView drives, Map<DriveId, Long> free, Room large, Room small) {}
+    private record Rooms(PlacementView drives, Map<DriveId, Long> free, Set<DriveId> slow, Room large, Room small) {}
 
     private final Supplier<ClusterView> views;
     private final PlacementViewSource placement;
@@ -49,7 +51,7 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
                 .setHistoryBytes((long) (scale * counted.getHistoryBytes()))
                 .setParityBytes((long) (scale * counted.getParityBytes()))
                 .setDeletedBytes((long) (scale * counted.getDeletedBytes()));
-        Rooms rooms = rooms(placement.current(), Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull));
+        Rooms rooms = rooms(placement.current(), view);
         Room room = rooms.large();
         // Garbage adds to the room, but is not shown as free.
         long garbage = sum(view, drive -> drive.bytesUntilFull() - drive.space().usableBytes());
@@ -63,9 +65,11 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
                 .build();
     }
 
-    private synchronized Rooms rooms(PlacementView drives, Map<DriveId, Long> free) {
-        if (latest == null || !latest.drives().equals(drives) || !latest.free().equals(free)) {
-            latest = new Rooms(drives, free, Room.forLargeObjects(drives, free), Room.forSmallObjects(drives, free));
+    private synchronized Rooms rooms(PlacementView drives, ClusterView view) {
+        Map<DriveId, Long> free = Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull);
+        Set<DriveId> slow = free.keySet().stream().filter(view::isSlow).collect(Collectors.toSet());
+        if (latest == null || !latest.drives().equals(drives) || !latest.free().equals(free) || !latest.slow().equals(slow)) {
+            latest = new Rooms(drives, free, slow, Room.forLargeObjects(drives, free, slow), Room.forSmallObjects(drives, free, slow));
         }
         return latest;
     }

@@ -1,5 +1,8 @@
 package dev.anvil.gateway.backend.cluster;
 
+import java.util.function.Function;
+import java.util.HashSet;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -19,15 +22,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RoomTest {
-    private static final int OBJECT = 8;
+    private static final int OBJECT = 24;
 
-    /** The free space of each drive, with a slash between nodes. */
+    /** The free space of each drive, with a slash between nodes. A tilde marks a slow drive. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "9",
                 "9 1",
                 "4 4 4 4",
+                "4 4 4 ~4",
+                "4 4 4 4 4 ~4",
+                "4 4 4 4 4 4 ~4",
+                "4 4/4 4/4 ~4",
+                "4/4/4/4/4/4/4/~4",
                 "1 1 8 8",
                 "1 1 1 1 1 1 9",
                 "1 2 3 4 5 6 7 8",
@@ -38,28 +46,32 @@ class RoomTest {
     void equalsWhatFitsObjectByObject(String layout) {
         List<PlacementDrive> drives = new ArrayList<>();
         Map<DriveId, Long> free = new HashMap<>();
+        Set<DriveId> slow = new HashSet<>();
         for (String ofNode : layout.split("/", -1)) {
             NodeId node = new NodeId(new UUID(1, drives.size()));
-            for (String size : ofNode.split(" ", -1)) {
+            for (String drive : ofNode.split(" ", -1)) {
+                String size = drive.replace("~", "");
                 DriveId id = new DriveId(new UUID(2, drives.size()));
                 drives.add(new PlacementDrive(id, node, "", Long.parseLong(size), DriveState.UP));
+                if (drive.startsWith("~")) {
+                    slow.add(id);
+                }
                 free.put(id, 10_000 * Long.parseLong(size));
             }
         }
         PlacementView view = new PlacementView(drives);
 
-        long promised = Room.forLargeObjects(view, free).objectBytes();
+        long promised = Room.forLargeObjects(view, free, slow).objectBytes();
 
-        assertThat(promised).isCloseTo(fill(view, free), withinPercentage(3));
+        assertThat(promised).isCloseTo(fill(view, free, slow), withinPercentage(3));
     }
 
-    private static long fill(PlacementView all, Map<DriveId, Long> free) {
+    private static long fill(PlacementView all, Map<DriveId, Long> free, Set<DriveId> slow) {
+        Function<DriveId, NodeId> nodeOf = drive -> all.drive(drive).orElseThrow().node();
         long stored = 0;
         for (PlacementView view = all; view.acceptsBlobs(); stored += OBJECT) {
-            WritePlan plan = WritePlan.of(
-                    view.schemeForWriting().orElseThrow(),
-                    view.drivesFor(new BlobId(new UUID(0x17000, Long.MIN_VALUE | stored))),
-                    drive -> all.drive(drive).orElseThrow().node());
+            List<DriveId> drives = view.drivesFor(new BlobId(new UUID(0x17000, Long.MIN_VALUE | stored)));
+            WritePlan plan = WritePlan.of(view.schemeForWriting().orElseThrow(), drives, nodeOf).avoiding(slow::contains, drives, nodeOf);
             plan.drives().forEach(drive -> free.merge(drive, -plan.scheme().shardBytes(OBJECT), Long::sum));
             if (free.values().removeIf(bytes -> bytes <= 0)) {
                 view = all.withWritable(free.keySet());
