@@ -37,6 +37,8 @@ record IndexFolders(Optional<Path> root, boolean automatic) {
     /** The catalogue may share the SSD, and needs its space more. */
     private static final long MIN_FREE_BYTES = 2L << 30;
 
+    private static final long MIN_FREE_BYTES_TO_STAY = 4 * FileSystemDriveDirectory.MIN_FREE_BESIDE_INDEXES;
+
     static IndexFolders of(String setting, Optional<Path> dataFolder, Predicate<Path> isOnSsd) {
         return switch (setting) {
             case "" -> new IndexFolders(dataFolder.filter(isOnSsd), true);
@@ -55,7 +57,13 @@ record IndexFolders(Optional<Path> root, boolean automatic) {
         Path own = drive.resolve(FileSystemDriveDirectory.INDEXES).resolve(index.getFileName());
         try {
             if (Files.exists(own) || !Files.exists(index)) {
-                replace(index, own);
+                // An index on the drive is the newer one.
+                replace(index, own, root.get(), MIN_FREE_BYTES);
+            } else if (Files.getFileStore(index).getUsableSpace() < MIN_FREE_BYTES_TO_STAY) {
+                LOG.warn("An index returns to its drive: {}: {} is nearly full", drive, root.get());
+                replace(own, index, drive, 0);
+                FileSystemUtils.deleteRecursively(index);
+                return Optional.empty();
             }
             DriveProbe.run(new FileSystemDriveDirectory(index, DirectIo.NONE, 1, new SharedFileSystemSpace()));
         } catch (IOException e) {
@@ -66,13 +74,13 @@ record IndexFolders(Optional<Path> root, boolean automatic) {
         return Optional.of(parent);
     }
 
-    /** An index on the drive is the newer one. Copying it saves a rebuild, which also repairs an incomplete copy. */
-    private void replace(Path index, Path own) throws IOException {
+    /** Copying an index saves a rebuild, which also repairs an incomplete copy. */
+    private static void replace(Path index, Path source, Path disk, long keptFree) throws IOException {
         FileSystemUtils.deleteRecursively(index);
-        File[] files = Objects.requireNonNullElse(own.toFile().listFiles(), new File[0]);
-        long needed = MIN_FREE_BYTES + Stream.of(files).mapToLong(File::length).sum();
-        if (Files.getFileStore(root.orElseThrow()).getUsableSpace() < needed) {
-            throw new IOException("less than " + (needed >> 20) + " MiB are free");
+        File[] files = Objects.requireNonNullElse(source.toFile().listFiles(), new File[0]);
+        long needed = keptFree + Stream.of(files).mapToLong(File::length).sum();
+        if (Files.getFileStore(disk).getUsableSpace() < needed) {
+            throw new IOException("less than " + (needed >> 20) + " MiB are free in " + disk);
         }
         FileSystemDriveDirectory.createFolder(index);
         for (File file : files) {

@@ -33,6 +33,9 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     /** The subfolder for the index, unless that is on another disk. */
     public static final String INDEXES = "index";
 
+    /** Another disk has no reserve for the indexes, and no compaction would free space on it. */
+    public static final long MIN_FREE_BESIDE_INDEXES = 64L << 20;
+
     public static final long DIRECT_READ_BYTES = StagingBuffers.BYTES;
 
     /** One buffer is filled, three are written, and one contains zeros. */
@@ -153,7 +156,11 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     public IndexStore openIndex(DriveId drive) throws IOException {
         Path index = indexes.resolve(drive.toString());
         createFolder(index);
-        return new RocksDbStore(index);
+        RocksDbStore store = new RocksDbStore(index);
+        if (!indexes.equals(folder.resolve(INDEXES))) {
+            store.requireFreeBytes(MIN_FREE_BESIDE_INDEXES);
+        }
+        return store;
     }
 
     @Override

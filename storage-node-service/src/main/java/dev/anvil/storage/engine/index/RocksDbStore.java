@@ -89,6 +89,7 @@ public final class RocksDbStore implements IndexStore {
     private static final AtomicInteger OPEN_STORES = new AtomicInteger();
 
     private final Path folder;
+    private volatile long requiredFreeBytes;
 
     /** Readers hold this lock, and the writer holds the monitor: closing RocksDB during a call crashes the process. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
@@ -128,6 +129,11 @@ public final class RocksDbStore implements IndexStore {
         Env.getDefault()
                 .incBackgroundThreadsIfNeeded(stores, Priority.HIGH)
                 .incBackgroundThreadsIfNeeded(stores, Priority.LOW);
+    }
+
+    /** Lets writes fail if less is free, so that the drive is opened again and finds another place for its index. */
+    public void requireFreeBytes(long required) {
+        requiredFreeBytes = required;
     }
 
     @Override
@@ -175,7 +181,11 @@ public final class RocksDbStore implements IndexStore {
     @Override
     public synchronized boolean write(NavigableMap<byte[], byte[]> rows) throws IOException {
         requireOpen();
-        if (folder.toFile().getUsableSpace() < MIN_FREE_BYTES && Files.exists(folder)) {
+        long free = folder.toFile().getUsableSpace();
+        if (free < requiredFreeBytes) {
+            throw new IOException("the disk of " + folder + " is full or missing");
+        }
+        if (free < MIN_FREE_BYTES && Files.exists(folder)) {
             return false;
         }
         try (WriteBatch batch = new WriteBatch()) {
