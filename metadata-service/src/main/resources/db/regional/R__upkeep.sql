@@ -112,11 +112,11 @@ end $$;
 
 -- Drives remember the highest epoch that they have seen. A lower one reveals a restored catalogue. The epoch counts the
 -- rounds of the upkeep, but is written only if another transaction has followed its last change. It then catches up
--- with the p_rounds since the caller wrote p_known, unless the catalogue has been restored to an earlier state.
-create or replace function advance_epoch(p_known bigint, p_rounds bigint) returns setof bigint language sql as $$
+-- with the p_rounds for which the caller has seen p_known, unless a restore or another caller has changed it.
+create or replace function advance_epoch(p_known bigint, p_rounds bigint) returns bigint language sql as $$
     update catalogue set
-        epoch = epoch + case when epoch >= p_known then p_rounds else 1 end,
+        epoch = epoch + case when epoch = p_known then p_rounds else 1 end,
         advanced_by = pg_current_xact_id()::text::bigint
-    where p_known = 0 or pg_snapshot_xmax(pg_current_snapshot())::text::bigint <> advanced_by + 1
-    returning epoch
+    where p_known = 0 or pg_snapshot_xmax(pg_current_snapshot())::text::bigint <> advanced_by + 1;
+    select epoch from catalogue
 $$;

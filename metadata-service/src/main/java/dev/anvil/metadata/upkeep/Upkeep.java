@@ -33,7 +33,7 @@ public final class Upkeep {
     private final Optional<ReportedUsageRows> reported;
     private final Duration commitRetention;
     private final OverdueReclaimScheduler overdueReclaims;
-    private long writtenEpoch;
+    private long knownEpoch;
     private long roundsSinceEpoch;
 
     public Upkeep(
@@ -125,10 +125,9 @@ public final class Upkeep {
     /** The only step that is needed while the catalogue is idle. It writes nothing then. */
     void advanceEpoch() {
         roundsSinceEpoch++;
-        List<Long> written =
-                database.list((row, _) -> row.getLong(1), "select advance_epoch(?, ?)", writtenEpoch, roundsSinceEpoch);
-        if (!written.isEmpty()) {
-            writtenEpoch = written.getFirst();
+        long epoch = database.value(Long.class, "select advance_epoch(?, ?)", knownEpoch, roundsSinceEpoch);
+        if (epoch != knownEpoch) {
+            knownEpoch = epoch;
             roundsSinceEpoch = 0;
         }
     }
