@@ -102,7 +102,10 @@ public final class Drive implements AutoCloseable {
     private Superblock storedSuperblock;
 
     private volatile Optional<CatalogueStamp> reportedStamp = Optional.empty();
-    private volatile boolean changedInEpoch;
+
+    /** The epoch at the last change. The superblock follows the reported epochs until it has a higher one. */
+    private volatile long epochOfChange = -1;
+
 
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread syncer;
@@ -177,7 +180,7 @@ public final class Drive implements AutoCloseable {
                 settings,
                 clock);
         ReadAhead readAhead = new ReadAhead(directory, segments, clock);
-        reader = new ShardReader(segments, index, records, readAhead);
+        reader = new ShardReader(segments, index, records, readAhead, directory, quarantine);
         contents = new SegmentContents(log, index, records, lock);
         scrub = newScrub(scrubEvery, Scrub.DAILY_BYTES, this::isOpen);
         wiper = new Wiper(
@@ -645,6 +648,7 @@ public final class Drive implements AutoCloseable {
             lock.unlock();
         }
         commits.commit();
+        runs.discardAll();
         try (store;
                 log) {
             if (worked) {
@@ -749,12 +753,9 @@ public final class Drive implements AutoCloseable {
             requirePresent();
             store(superblock);
             reportedStamp
-                    .filter(stamp -> changedInEpoch && stamp.epoch() > superblock.epoch())
+                    .filter(stamp -> superblock.epoch() <= epochOfChange)
                     .filter(stamp -> superblock.catalogue().equals(Optional.of(stamp.catalogue())))
-                    .ifPresent(stamp -> {
-                        changedInEpoch = false;
-                        storeStamp(stamp);
-                    });
+                    .ifPresent(this::storeStamp);
         } finally {
             superblockLock.unlock();
         }
@@ -881,7 +882,7 @@ public final class Drive implements AutoCloseable {
 
     private <T> T runWrite(ReentrantLock required, Supplier<T> action) {
         requireNoStall();
-        changedInEpoch = true;
+        epochOfChange = Math.max(superblock.epoch(), reportedStamp.map(CatalogueStamp::epoch).orElse(0L));
         return executor.write(required, action);
     }
 

@@ -53,14 +53,29 @@ final class RecordReader {
             }
             shared.file().read(offset, record);
         } catch (IOException e) {
-            readErrors.add(segment.name(), offset, e);
-            throw corrupt(segment, wanted, "read failed: " + e.getMessage());
+            throw unreadable(segment, wanted, e);
         }
         return verify(segment, wanted, record);
     }
 
-    /** Checks a record that was just read into a buffer of its size. */
-    StoredRecord verify(Segment segment, ShardRecord wanted, ByteBuffer record) {
+    /** Reads from the disk itself. If the file cannot be opened for that, the ordinary read finds out why. */
+    StoredRecord readUncached(Segment segment, ShardRecord wanted, UncachedBlocks blocks, ReadBufferAllocator buffers) {
+        ByteBuffer record = buffers.take(wanted.size());
+        try {
+            return blocks.tryRead(RecordLocation.unpack(wanted.location()).offset(), record)
+                    ? verify(segment, wanted, record)
+                    : read(segment, wanted, buffers);
+        } catch (IOException e) {
+            throw unreadable(segment, wanted, e);
+        }
+    }
+
+    private ShardCorrupt unreadable(Segment segment, ShardRecord wanted, IOException cause) {
+        readErrors.add(segment.name(), RecordLocation.unpack(wanted.location()).offset(), cause);
+        return corrupt(segment, wanted, "read failed: " + cause.getMessage());
+    }
+
+    private StoredRecord verify(Segment segment, ShardRecord wanted, ByteBuffer record) {
         long offset = RecordLocation.unpack(wanted.location()).offset();
         if (record.hasRemaining()) {
             throw corrupt(segment, wanted, "the file ends inside the record");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.engine;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.storage.engine.StorageFailure.ShardNotOpen;
@@ -64,6 +65,10 @@ final class RunWriter {
     private final InstantSource clock;
     private final ReentrantLock runLock = new ReentrantLock(true);
     private final Map<ShardId, GatheredShard> shards = new HashMap<>();
+
+    /** The shards whose seals wait for their turn. A deletion would not find them in the log. */
+    private final Map<ShardId, GatheredShard> finishing = new ConcurrentHashMap<>();
+
     private int gatheredUnits;
 
     /** Includes the units of runs that wait for the disk. */
@@ -140,8 +145,10 @@ final class RunWriter {
         synchronized (this) {
             GatheredShard shard = shards.remove(id);
             if (shard != null) {
+                finishing.put(id, shard);
                 shard.turnToSeal = new CompletableFuture<>();
                 CompletableFuture<Void> durable = shard.turnToSeal.thenCompose(_ -> {
+                    finishing.remove(id);
                     requireIntact(shard);
                     return seal.get();
                 });
@@ -154,11 +161,15 @@ final class RunWriter {
 
     /** Discards the units that are not in the log yet. */
     synchronized void discard(ShardId id) {
-        GatheredShard shard = shards.remove(id);
+        GatheredShard shard = shards.containsKey(id) ? shards.remove(id) : finishing.get(id);
         if (shard != null) {
             shard.failure = new ShardNotOpen(id);
             takeRun(shard).forEach(this::release);
         }
+    }
+
+    synchronized void discardAll() {
+        List.copyOf(shards.keySet()).forEach(this::discard);
     }
 
     /** Writes the units of paused uploads, so that they hold no memory, and forgets abandoned ones. */

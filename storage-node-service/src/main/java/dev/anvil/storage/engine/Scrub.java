@@ -177,12 +177,7 @@ final class Scrub {
             return;
         }
         try {
-            ByteBuffer record = bufferOf(unit.size());
-            // After an error, the ordinary read finds out whether this record is affected, and counts the error.
-            RecordReader.StoredRecord stored =
-                    blocks.tryRead(RecordLocation.unpack(unit.location()).offset(), record)
-                            ? reader.verify(segment, unit, record)
-                            : reader.read(segment, unit, this::bufferOf);
+            RecordReader.StoredRecord stored = reader.readUncached(segment, unit, blocks, this::bufferOf);
             verifiedBytes.add(stored.payload().remaining());
         } catch (ShardCorrupt _) {
             // The shard was deleted in the meantime, or it is corrupt and the reader has recorded that.

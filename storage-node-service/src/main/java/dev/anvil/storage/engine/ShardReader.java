@@ -1,5 +1,9 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.disk.DriveDirectory;
+import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
@@ -19,12 +23,16 @@ final class ShardReader {
     private final ShardIndex index;
     private final RecordReader records;
     private final ReadAhead readAhead;
+    private final DriveDirectory directory;
+    private final Quarantine quarantine;
 
-    ShardReader(SegmentTable segments, ShardIndex index, RecordReader records, ReadAhead readAhead) {
+    ShardReader(SegmentTable segments, ShardIndex index, RecordReader records, ReadAhead readAhead, DriveDirectory directory, Quarantine quarantine) {
         this.segments = segments;
         this.index = index;
         this.records = records;
         this.readAhead = readAhead;
+        this.directory = directory;
+        this.quarantine = quarantine;
     }
 
     int units(ShardId shard) {
@@ -45,7 +53,7 @@ final class ShardReader {
                 }
                 readAhead.beforeRead(where, stripe, end);
                 try {
-                    RecordReader.StoredRecord record = records.read(segment, unit, buffers);
+                    RecordReader.StoredRecord record = urgency != Urgency.CLIENT && quarantine.contains(shard) ? readFromDisk(segment, unit, buffers) : records.read(segment, unit, buffers);
                     return new UnitData(stripe, record.header().payloadCrc(), true, record.payload());
                 } catch (ShardCorrupt e) {
                     if (index.isLive(unit)) {
@@ -56,6 +64,18 @@ final class ShardReader {
             // The record was moved or deleted, and then dropped or wiped. The index reflects that already.
         }
         throw index.fail(new IndexException("shard " + shard + " refers to a missing segment"));
+    }
+
+    /**
+     * The page cache would tell a repair that a shard is intact which the scrub has found damaged. These reads take
+     * turns, because each needs a buffer for direct I/O.
+     */
+    private synchronized RecordReader.StoredRecord readFromDisk(Segment segment, ShardRecord unit, ReadBufferAllocator buffers) {
+        try (UncachedBlocks blocks = new UncachedBlocks(directory, segment.name(), ByteBuffer.allocate(unit.size()))) {
+            return records.readUncached(segment, unit, blocks, buffers);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private IndexedShard sealed(ShardId shard) {

@@ -22,16 +22,20 @@ final class UncachedBlocks implements AutoCloseable {
         this.block = block;
     }
 
-    /** Returns whether the target was filled. A block that fails is not tried again for its other records. */
-    boolean tryRead(long position, ByteBuffer target) {
+    /** Returns false if the file cannot be opened. The records of a block that fails are read one by one. */
+    boolean tryRead(long position, ByteBuffer target) throws IOException {
         for (long at = position; target.hasRemaining(); ) {
             int offset = (int) (at % block.capacity());
             if (at - offset != blockStart) {
                 load(at - offset);
             }
             int count = Math.min(block.position() - offset, target.remaining());
-            if (count <= 0) {
+            if (file == null) {
                 return false;
+            }
+            if (count <= 0) {
+                file.read(at, target);
+                return true;
             }
             target.put(block.slice(offset, count));
             at += count;

@@ -42,7 +42,10 @@ final class DirectReader implements ReadableFile {
         try {
             while (buffer.hasRemaining()) {
                 int offsetInBlock = (int) (at % blockBytes);
-                int count = channel.read(blocks.clear(), at - offsetInBlock) - offsetInBlock;
+                // A bad sector behind the wanted bytes must not fail this read.
+                int length = Math.ceilDiv(offsetInBlock + buffer.remaining(), blockBytes) * blockBytes;
+                blocks.clear().limit(Math.min(blocks.capacity(), length));
+                int count = channel.read(blocks, at - offsetInBlock) - offsetInBlock;
                 if (count <= 0) {
                     return;
                 }
