@@ -1,6 +1,5 @@
 package dev.anvil.storage.engine;
 
-import java.util.concurrent.Executor;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
@@ -14,7 +13,6 @@ import dev.anvil.storage.engine.disk.DiskBudget;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
-import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
@@ -35,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -105,7 +104,6 @@ public final class Drive implements AutoCloseable {
 
     /** The epoch at the last change. The superblock follows the reported epochs until it has a higher one. */
     private volatile long epochOfChange = -1;
-
 
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread syncer;
@@ -346,7 +344,9 @@ public final class Drive implements AutoCloseable {
      */
     public void append(ShardId shard, UnitData unit) {
         RecordHeader header = checkedHeader(RecordType.UNIT, shard, unit);
-        if (directory.isRotating() && unit.stripe() == 0 && header.length() == directory.runBuffers().unitBytes()) {
+        if (directory.isRotating()
+                && unit.stripe() == 0
+                && header.length() == directory.runBuffers().unitBytes()) {
             runs.begin(shard);
         }
         if (!gather(shard, header, unit)) {
@@ -882,7 +882,8 @@ public final class Drive implements AutoCloseable {
 
     private <T> T runWrite(ReentrantLock required, Supplier<T> action) {
         requireNoStall();
-        epochOfChange = Math.max(superblock.epoch(), reportedStamp.map(CatalogueStamp::epoch).orElse(0L));
+        epochOfChange = Math.max(
+                superblock.epoch(), reportedStamp.map(CatalogueStamp::epoch).orElse(0L));
         return executor.write(required, action);
     }
 

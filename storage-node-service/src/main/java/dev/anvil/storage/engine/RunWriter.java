@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.engine;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
 import dev.anvil.storage.engine.StorageFailure.ShardNotOpen;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;

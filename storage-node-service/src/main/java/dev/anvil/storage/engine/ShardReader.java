@@ -1,18 +1,18 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.DriveDirectory;
-import java.nio.ByteBuffer;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
+import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.Segment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 
 /** Reads the units of sealed shards. Needs no lock. */
 final class ShardReader {
@@ -26,7 +26,13 @@ final class ShardReader {
     private final DriveDirectory directory;
     private final Quarantine quarantine;
 
-    ShardReader(SegmentTable segments, ShardIndex index, RecordReader records, ReadAhead readAhead, DriveDirectory directory, Quarantine quarantine) {
+    ShardReader(
+            SegmentTable segments,
+            ShardIndex index,
+            RecordReader records,
+            ReadAhead readAhead,
+            DriveDirectory directory,
+            Quarantine quarantine) {
         this.segments = segments;
         this.index = index;
         this.records = records;
@@ -53,7 +59,9 @@ final class ShardReader {
                 }
                 readAhead.beforeRead(where, stripe, end);
                 try {
-                    RecordReader.StoredRecord record = urgency != Urgency.CLIENT && quarantine.contains(shard) ? readFromDisk(segment, unit, buffers) : records.read(segment, unit, buffers);
+                    RecordReader.StoredRecord record = urgency != Urgency.CLIENT && quarantine.contains(shard)
+                            ? readFromDisk(segment, unit, buffers)
+                            : records.read(segment, unit, buffers);
                     return new UnitData(stripe, record.header().payloadCrc(), true, record.payload());
                 } catch (ShardCorrupt e) {
                     if (index.isLive(unit)) {
@@ -70,7 +78,8 @@ final class ShardReader {
      * The page cache would tell a repair that a shard is intact which the scrub has found damaged. These reads take
      * turns, because each needs a buffer for direct I/O.
      */
-    private synchronized RecordReader.StoredRecord readFromDisk(Segment segment, ShardRecord unit, ReadBufferAllocator buffers) {
+    private synchronized RecordReader.StoredRecord readFromDisk(
+            Segment segment, ShardRecord unit, ReadBufferAllocator buffers) {
         try (UncachedBlocks blocks = new UncachedBlocks(directory, segment.name(), ByteBuffer.allocate(unit.size()))) {
             return records.readUncached(segment, unit, blocks, buffers);
         } catch (IOException e) {

@@ -1,23 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.drive;
 
-import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
-import dev.anvil.storage.engine.index.IndexStore;
-import dev.anvil.testkit.LoopDisk;
-import dev.anvil.testkit.Machine;
-import dev.anvil.testkit.Level;
-import dev.anvil.testkit.RunsIn;
-import java.util.NavigableMap;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.Superblock;
+import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.storage.engine.index.IndexStore;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
+import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +50,7 @@ class IndexFoldersTest {
     @Test
     @RunsIn(Level.DRIVES)
     void anIndexReturnsToItsDriveWhenTheSsdIsFull() throws IOException {
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         LoopDisk disk = new LoopDisk(ssd.resolve("image"), ssd.resolve("mounted"));
         IndexFolders folders = IndexFolders.of(disk.folder().toString(), Optional.empty(), _ -> false);
         NavigableMap<byte[], byte[]> rows = IndexStore.newRows();
@@ -73,7 +72,8 @@ class IndexFoldersTest {
     }
 
     private IndexStore openIndex(IndexFolders folders) throws IOException {
-        FileSystemDriveDirectory directory = new FileSystemDriveDirectory(drive, FileSystemDriveDirectory.DirectIo.NONE, 1, new SharedFileSystemSpace());
+        FileSystemDriveDirectory directory = new FileSystemDriveDirectory(
+                drive, FileSystemDriveDirectory.DirectIo.NONE, 1, new SharedFileSystemSpace());
         folders.prepare(drive, superblock, true).ifPresent(directory::setIndexes);
         return directory.openIndex(superblock.drive());
     }

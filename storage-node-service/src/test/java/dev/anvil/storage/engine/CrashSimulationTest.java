@@ -1,15 +1,12 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.storage.engine.disk.RunBuffers;
-import java.util.stream.IntStream;
-import java.util.Queue;
-import java.util.ArrayDeque;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.testkit.Level;
@@ -20,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,9 +27,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /**
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
@@ -186,7 +186,9 @@ class CrashSimulationTest {
 
         private void continueAnUpload() {
             if (uploads.size() < 4) {
-                Shard shard = shards.shard(IntStream.range(0, random.nextInt(2, 7)).map(_ -> GATHERED_UNIT).toArray());
+                Shard shard = shards.shard(IntStream.range(0, random.nextInt(2, 7))
+                        .map(_ -> GATHERED_UNIT)
+                        .toArray());
                 written.put(shard.id(), shard);
                 fates.put(shard.id(), Fate.OPEN);
                 uploads.add(new Upload(shard, 0));
@@ -197,7 +199,8 @@ class CrashSimulationTest {
             }
             Upload upload = uploads.remove(random.nextInt(uploads.size()));
             Shard shard = upload.shard();
-            UnitData unit = UnitData.of(upload.nextStripe(), ByteBuffer.wrap(shard.units().get(upload.nextStripe())));
+            UnitData unit = UnitData.of(
+                    upload.nextStripe(), ByteBuffer.wrap(shard.units().get(upload.nextStripe())));
             try {
                 if (random.nextInt(20) == 0) {
                     drive.abort(shard.id());

@@ -1,14 +1,14 @@
 package dev.anvil.storage.engine;
 
-import java.nio.ByteBuffer;
-import dev.anvil.model.Urgency;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.DailyWindow;
+import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.testkit.Seed;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

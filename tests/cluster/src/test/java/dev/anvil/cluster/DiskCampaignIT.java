@@ -82,7 +82,7 @@ class DiskCampaignIT {
 
     @BeforeEach
     void mountFolder(@TempDir Path temporary) {
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         folder = temporary;
         LoopDisk.mountMemory(folder);
         mounted = true;

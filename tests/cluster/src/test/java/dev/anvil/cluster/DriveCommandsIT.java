@@ -53,7 +53,7 @@ class DriveCommandsIT {
 
     @BeforeEach
     void start() {
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         for (int number = 0; number <= 8; number++) {
             disks.add(new LoopDisk(folder.resolve("image-" + number), folder.resolve("d" + number)));
             disks.getLast().mount();

@@ -58,7 +58,7 @@ class HardwareIT {
     @BeforeEach
     void mount() throws IOException {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         for (int number = 1; number <= 4; number++) {
             addDisk("d" + number);
         }

@@ -68,7 +68,7 @@ final class JoinedCluster implements AutoCloseable {
     JoinedCluster(Path temporary, String javaOptions) {
         Namespaces.obstacle().ifPresent(reason -> Assumptions.abort(reason));
         Assumptions.assumeTrue(Tool.isInstalled("iptables"), "iptables is not installed");
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         this.folder = temporary.resolve("machines");
         this.clockLibrary = FaultyFiles.compile(temporary, "shifted_clock");
         this.javaOptions = "-Xmx384m -XX:TieredStopAtLevel=1 " + javaOptions;

@@ -2,7 +2,6 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.Tool;
@@ -43,11 +42,6 @@ final class Machine implements AutoCloseable {
     Machine(Path folder, String name, Function<Path, ClusterNode> nodeWithData) {
         disks.add(new LoopDisk(folder.resolve(name + "-system"), folder.resolve(name)));
         node = nodeWithData.apply(folder.resolve(name).resolve("data"));
-    }
-
-    static void assumeLoopDevices() {
-        assumeTrue(Files.isWritable(Path.of("/dev/loop-control")), "cannot use loop devices");
-        assumeTrue(Tool.isInstalled("mkfs.ext4"), "mkfs.ext4 is not installed (Debian: apt install e2fsprogs)");
     }
 
     ClusterNode node() {

@@ -52,7 +52,7 @@ class RotateCommandsIT {
 
     @Test
     void serverIsRecoveredWithOnlyTheNewKeyAndStillRestoresAnOldBackup() throws Exception {
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         Path disks = folder.resolve("disks");
         Path backups = Files.createDirectory(folder.resolve("backups"));
         LoopDisk.mountMemory(disks);

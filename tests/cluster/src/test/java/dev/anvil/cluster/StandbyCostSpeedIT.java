@@ -8,6 +8,7 @@ import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class StandbyCostSpeedIT {
 
     @Test
     void smallObjectsWithAndWithoutStandbys() throws Exception {
-        Machine.assumeLoopDevices();
+        LoopDisk.assumeLoopDevices();
         Path slow = folder.resolve("slow");
         Map<String, String> environment = Map.of(
                 "LD_PRELOAD",

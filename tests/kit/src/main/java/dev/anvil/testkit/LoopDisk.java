@@ -1,7 +1,9 @@
 package dev.anvil.testkit;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,11 @@ public final class LoopDisk {
         this.image = image;
         this.folder = folder;
         replace();
+    }
+
+    public static void assumeLoopDevices() {
+        assumeTrue(Files.isWritable(Path.of("/dev/loop-control")), "cannot use loop devices");
+        assumeTrue(Tool.isInstalled("mkfs.ext4"), "mkfs.ext4 is not installed (Debian: apt install e2fsprogs)");
     }
 
     /** Images in memory are not slowed down by the flushes of other tests. */

@@ -75,7 +75,8 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         return fill(placement, new HashMap<>(free), slow, WritePlan::asCopies);
     }
 
-    private static Room fill(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
+    private static Room fill(
+            PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
         double objectBytes = 0;
         double protectedBytes = 0;
         PlacementView view = placement.withWritable(free.keySet());
@@ -99,8 +100,10 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         RedundancyScheme scheme = view.schemeForWriting().orElseThrow();
         LongFunction<List<DriveId>> candidates =
                 number -> view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number)));
-        Function<DriveId, NodeId> nodeOf = drive -> view.drive(drive).orElseThrow().node();
-        Function<List<DriveId>, WritePlan> plan = drives -> layout.apply(WritePlan.of(scheme, drives, nodeOf).avoiding(slow::contains, drives, nodeOf));
+        Function<DriveId, NodeId> nodeOf =
+                drive -> view.drive(drive).orElseThrow().node();
+        Function<List<DriveId>, WritePlan> plan =
+                drives -> layout.apply(WritePlan.of(scheme, drives, nodeOf).avoiding(slow::contains, drives, nodeOf));
         List<DriveId> first = candidates.apply(0);
         boolean usesAllDrives = plan.apply(first).drives().size() == first.size();
         return LongStream.range(0, usesAllDrives ? 1 : DRAWS / first.size())

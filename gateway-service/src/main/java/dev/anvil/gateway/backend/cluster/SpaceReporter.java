@@ -1,7 +1,5 @@
 package dev.anvil.gateway.backend.cluster;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
 import dev.anvil.admin.v1.GetSpaceRequest;
@@ -17,8 +15,10 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import io.grpc.Channel;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -68,8 +68,16 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
     private synchronized Rooms rooms(PlacementView drives, ClusterView view) {
         Map<DriveId, Long> free = Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull);
         Set<DriveId> slow = free.keySet().stream().filter(view::isSlow).collect(Collectors.toSet());
-        if (latest == null || !latest.drives().equals(drives) || !latest.free().equals(free) || !latest.slow().equals(slow)) {
-            latest = new Rooms(drives, free, slow, Room.forLargeObjects(drives, free, slow), Room.forSmallObjects(drives, free, slow));
+        if (latest == null
+                || !latest.drives().equals(drives)
+                || !latest.free().equals(free)
+                || !latest.slow().equals(slow)) {
+            latest = new Rooms(
+                    drives,
+                    free,
+                    slow,
+                    Room.forLargeObjects(drives, free, slow),
+                    Room.forSmallObjects(drives, free, slow));
         }
         return latest;
     }

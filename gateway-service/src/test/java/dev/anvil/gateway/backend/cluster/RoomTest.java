@@ -1,8 +1,5 @@
 package dev.anvil.gateway.backend.cluster;
 
-import java.util.function.Function;
-import java.util.HashSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -15,9 +12,12 @@ import dev.anvil.placement.PlacementDrive;
 import dev.anvil.placement.PlacementView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -67,11 +67,13 @@ class RoomTest {
     }
 
     private static long fill(PlacementView all, Map<DriveId, Long> free, Set<DriveId> slow) {
-        Function<DriveId, NodeId> nodeOf = drive -> all.drive(drive).orElseThrow().node();
+        Function<DriveId, NodeId> nodeOf =
+                drive -> all.drive(drive).orElseThrow().node();
         long stored = 0;
         for (PlacementView view = all; view.acceptsBlobs(); stored += OBJECT) {
             List<DriveId> drives = view.drivesFor(new BlobId(new UUID(0x17000, Long.MIN_VALUE | stored)));
-            WritePlan plan = WritePlan.of(view.schemeForWriting().orElseThrow(), drives, nodeOf).avoiding(slow::contains, drives, nodeOf);
+            WritePlan plan = WritePlan.of(view.schemeForWriting().orElseThrow(), drives, nodeOf)
+                    .avoiding(slow::contains, drives, nodeOf);
             plan.drives().forEach(drive -> free.merge(drive, -plan.scheme().shardBytes(OBJECT), Long::sum));
             if (free.values().removeIf(bytes -> bytes <= 0)) {
                 view = all.withWritable(free.keySet());

@@ -46,8 +46,9 @@ public final class RunBuffers {
     }
 
     public synchronized ByteBuffer take() {
-        ByteBuffer buffer =
-                free.isEmpty() ? ByteBuffer.allocateDirect(unitBytes) : free.pop().clear();
+        ByteBuffer buffer = free.isEmpty()
+                ? ByteBuffer.allocateDirect(unitBytes)
+                : free.pop().clear();
         taken++;
         return buffer;
     }
