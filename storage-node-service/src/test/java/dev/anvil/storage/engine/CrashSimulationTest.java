@@ -211,8 +211,8 @@ class CrashSimulationTest {
                     fates.put(shard.id(), Fate.UNKNOWN);
                     acknowledgeWhen(drive.appendLast(shard.id(), unit, shard.length()), shard);
                 }
-            } catch (StorageFailure.ShardNotOpen _) {
-                // The upload has paused for too long.
+            } catch (StorageFailure.ShardNotOpen | StorageFailure.ShardRefused _) {
+                // The upload has paused for too long, so the drive has dropped the shard or its gathered units.
                 fates.put(shard.id(), Fate.OPEN);
             }
         }
