@@ -40,11 +40,13 @@ public final class DiskBudget {
     private static final long CLIENT_PRESENCE = Duration.ofMillis(20).toNanos();
 
     private static final int AVERAGED_CALLS = 64;
+    private static final double BACKGROUND_SHARE = 0.1;
 
-    private final Account clients = new Account(1, Duration.ofNanos(500_000));
-    private final Account repairs = new Account(0.5, Duration.ofMillis(20));
-    private final Account background = new Account(0.1, Duration.ofMillis(20));
+    private final Account clients = new Account(Duration.ofNanos(500_000));
+    private final Account repairs = new Account(Duration.ofMillis(20));
+    private final Account background = new Account(Duration.ofMillis(20));
     private final List<Account> accounts = List.of(clients, repairs, background);
+    private final RepairShare repairShare = new RepairShare();
     private final LongSupplier nanoClock;
     private final LongConsumer sleeper;
     private long now;
@@ -70,7 +72,6 @@ public final class DiskBudget {
     public record Load(int queue, Duration latency, long accesses, Duration idle) {}
 
     private static final class Account {
-        private final long guaranteed;
 
         /** A short gap after a call is charged too: the work then uses the processors and the network. */
         private final long linger;
@@ -82,15 +83,19 @@ public final class DiskBudget {
         private long turns;
         private int periodsSinceTurn;
 
-        Account(double share, Duration linger) {
-            this.guaranteed = (long) (share * PERIOD);
+        Account(Duration linger) {
             this.linger = linger.toNanos();
         }
 
-        void refill(long spentByMoreUrgent) {
+        /** Returns for how much of the time that begins now the account is charged. */
+        long busyWithin(long now, long nanos) {
+            return running > 0 ? nanos : Math.clamp(busyUntil - now, 0, nanos);
+        }
+
+        void refill(double guaranteedShare, long spentByMoreUrgent) {
             long yielded = YIELD_FACTOR * spentByMoreUrgent;
             long debt = ++periodsSinceTurn < MAX_PERIODS_PER_TURN ? Math.clamp(spent - allowed, 0, yielded) : 0;
-            allowed = Math.max(guaranteed, PERIOD - yielded) - debt;
+            allowed = Math.max((long) (guaranteedShare * PERIOD), PERIOD - yielded) - debt;
             spent = 0;
             if (allowed > 0) {
                 turns++;
@@ -163,6 +168,7 @@ public final class DiskBudget {
         account.busyUntil = now + account.linger;
         if (account == clients) {
             averageLatency += (now - began - averageLatency) / AVERAGED_CALLS;
+            repairShare.countClientCall(repairs.busyWithin(now, 1) > 0);
         }
         if (now - Math.max(began, lastAccess) >= MIN_ACCESS) {
             lastAccess = now;
@@ -177,15 +183,16 @@ public final class DiskBudget {
         while (now < target) {
             long step = Math.min(target - now, PERIOD - now % PERIOD);
             for (Account account : accounts) {
-                account.spent += account.running > 0 ? step : Math.clamp(account.busyUntil - now, 0, step);
+                account.spent += account.busyWithin(now, step);
             }
+            repairShare.countTime(step, repairs.busyWithin(now, step));
             clientsPresent +=
                     clients.running > 0 ? step : Math.clamp(clients.busyUntil + CLIENT_PRESENCE - now, 0, step);
             now += step;
             if (now % PERIOD == 0) {
-                background.refill(clientsPresent + repairs.spent);
-                repairs.refill(clients.spent);
-                clients.refill(0);
+                background.refill(BACKGROUND_SHARE, clientsPresent + repairs.spent);
+                repairs.refill(repairShare.endPeriod(), clients.spent);
+                clients.refill(1, 0);
                 clientsPresent = 0;
             }
         }

@@ -13,8 +13,10 @@ class DiskBudgetTest {
     private static final long MILLISECOND = 1_000_000;
 
     private long now = Duration.ofDays(1).toNanos();
-    private final DiskBudget budget = new DiskBudget(() -> now, nanos -> now += nanos);
+    private final DiskBudget budget = new DiskBudget(() -> now, this::sleep);
     private long longestWait;
+    private int callsPerMillisOfWaiting;
+    private long clientCalls;
 
     @ParameterizedTest
     @CsvSource({"BACKGROUND, 1", "BACKGROUND, 700", "REPAIR, 8"})
@@ -40,6 +42,25 @@ class DiskBudgetTest {
             assertThat(percentFor(urgency, stepMillis)).isBetween(percent - 2, percent + 1);
         }
         assertThat(percentFor(urgency, stepMillis)).isGreaterThan(98);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 50", "1, 50", "4, 66", "7, 90", "10, 90"})
+    void repairsGetMoreTimeAsLongAsClientsKeepHalfOfTheirRate(int callsPerRepairStep, long percent) {
+        callsPerMillisOfWaiting = 1;
+        long began = now;
+        try (var _ = budget.use(Urgency.CLIENT)) {
+            for (int i = 0; i < 10_000; i++) {
+                try (var _ = budget.use(Urgency.REPAIR)) {
+                    now += 10 * MILLISECOND;
+                    completeClientCalls(callsPerRepairStep);
+                }
+            }
+        }
+
+        long millis = (now - began) / MILLISECOND;
+        assertThat(100 * 100_000 / millis).isBetween(percent - 3, percent + 3);
+        assertThat(100 * clientCalls / millis).isGreaterThanOrEqualTo(49);
     }
 
     @Test
@@ -87,6 +108,18 @@ class DiskBudgetTest {
         step(Urgency.BACKGROUND, 60_000);
         assertThat(budget.load().latency().toMillis()).isBetween(7L, 8L);
         assertThat(budget.load().idle()).isGreaterThan(Duration.ofSeconds(59));
+    }
+
+    private void sleep(long nanos) {
+        now += Math.min(nanos, MILLISECOND);
+        completeClientCalls(callsPerMillisOfWaiting);
+    }
+
+    private void completeClientCalls(int calls) {
+        for (int i = 0; i < calls; i++) {
+            step(Urgency.CLIENT, 0);
+            clientCalls++;
+        }
     }
 
     private long percentFor(Urgency urgency, long stepMillis) {
