@@ -55,8 +55,8 @@ final class AlertChannel {
     private Optional<Told> unrecorded = Optional.empty();
 
     /**
-     * What the receiver knows, if the last round had the lease and no critical finding. The only gateway then does not
-     * renew its lease, because the commits would keep the disks awake.
+     * What the receiver knows, if the last round had nothing left to tell. The lease then lapses until the findings
+     * change, because its commits would keep the disks awake.
      */
     private Optional<Told> toldAtRest = Optional.empty();
 
@@ -129,7 +129,8 @@ final class AlertChannel {
     /** Returns the reason if the catalogue fails. It may answer reads and yet accept no writes. */
     private Optional<String> tellProblems(Observation observation) throws IOException {
         try {
-            Optional<Told> remembered = toldAtRest.filter(_ -> leases.isOnlyGateway());
+            Optional<Told> remembered =
+                    toldAtRest.filter(known -> leases.mayLapse() && problems.isSettled(known, observation.findings()));
             toldAtRest = Optional.empty();
             Optional<Told> told = remembered.or(this::lease);
             if (told.isEmpty()) {
@@ -145,10 +146,9 @@ final class AlertChannel {
                 return Optional.empty();
             }
             Optional<Told> sent = tell(problems, told.get(), findings);
-            unrecorded = sent.filter(now ->
-                    remembered.isEmpty() || !now.problems().equals(told.get().problems()));
+            unrecorded = sent.filter(_ -> remembered.isEmpty());
             boolean hasLease = unrecorded.isEmpty() || lease().isPresent();
-            if (hasLease && findings.stream().noneMatch(finding -> finding.severity() == Severity.BAD)) {
+            if (hasLease && problems.isSettled(told.get(), findings)) {
                 toldAtRest = sent.or(() -> told);
             }
             return Optional.empty();

@@ -10,7 +10,6 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeRole;
-import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.Channel;
 import java.time.Instant;
@@ -50,8 +49,9 @@ public final class AlertLeases {
         return response.hasDocument() ? Optional.of(FindingJsonCodec.told(response.getDocument())) : Optional.empty();
     }
 
-    boolean isOnlyGateway() {
-        return cluster.get().up(NodeRole.GATEWAY).map(NodeView::id).toList().equals(List.of(gateway));
+    /** Larger clusters have no standbys on their drives, and only one of their gateways should collect findings. */
+    boolean mayLapse() {
+        return cluster.get().up(NodeRole.GATEWAY).count() <= 2;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.anvil.gateway.background.alert;
 import dev.anvil.gateway.background.alert.AlertLeases.Told;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -81,6 +84,18 @@ final class ProblemTracker {
         return new Step(
                 new AlertMessage(region, now, begun, lasting, ended, superseded),
                 new Told(Stream.of(begun, lasting, muted).flatMap(List::stream).toList(), now));
+    }
+
+    /** Returns whether no news and no reminder can become due while the findings stay the same. */
+    boolean isSettled(Told told, List<Finding> findings) {
+        Set<String> warned = told.problems().stream()
+                .filter(problem -> problem.severity() == Severity.WARN)
+                .map(Finding::id)
+                .collect(Collectors.toSet());
+        return byId(findings).keySet().containsAll(sightings.keySet())
+                && findings.stream()
+                        .filter(Finding::isProblem)
+                        .allMatch(problem -> problem.severity() == Severity.WARN && warned.contains(problem.id()));
     }
 
     /** Forgets the observations, because they have a gap while another gateway has the lease. */

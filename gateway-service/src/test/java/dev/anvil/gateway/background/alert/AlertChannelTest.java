@@ -65,6 +65,34 @@ class AlertChannelTest {
     }
 
     @Test
+    void twoGatewaysWriteToTheCatalogueOnlyForNewsAndTellThemOnce() {
+        gateways.removeLast();
+        run(10);
+        run(10, DEGRADED);
+        Instant lastWrite = renewed;
+        run(60, DEGRADED);
+        assertThat(renewed).isEqualTo(lastWrite);
+
+        Collections.reverse(gateways);
+        run(10, DEGRADED, DRIVE);
+        run(10, DEGRADED);
+        run(10);
+        assertThat(titles()).containsExactly("degraded", "drive", "Over: drive", "Over: degraded");
+    }
+
+    @Test
+    void twoGatewaysTellAProblemThatKeepsReturning() {
+        gateways.removeLast();
+        run(10);
+        for (int i = 0; i < 10; i++) {
+            run(1, DEGRADED);
+            run(1);
+        }
+
+        assertThat(titles()).containsExactly("degraded");
+    }
+
+    @Test
     void aSecondGatewayDoesNotRepeatWhatTheOnlyOneHasTold() {
         gateways.subList(1, 3).clear();
         run(60, DEGRADED);
