@@ -416,9 +416,13 @@ final class DriveOpener implements AutoCloseable {
             Optional<DriveId> replaced = claim.superblock().isEmpty() ? replacedIfEmpty : Optional.empty();
             DriveSettings engine = settings.engine(directory.totalBytes());
             DriveLoad load = DriveLoad.start(String.valueOf(folder.getFileName()), clock, progress -> {
-                indexes.prepare(folder, superblock, disk.filter(Disk::rotating).isPresent())
-                        .ifPresent(directory::setIndexes);
+                Optional<Path> onSsd = indexes.prepare(
+                        folder, superblock, disk.filter(Disk::rotating).isPresent());
+                onSsd.ifPresent(directory::setIndexes);
                 Drive drive = Drive.open(directory, superblock, engine, settings.scrubEvery(), progress, clock, random);
+                if (onSsd.isEmpty()) {
+                    indexes.warningIfUnused().ifPresent(drive::addWarning);
+                }
                 return new LocalDrive.Open(folder, drive, disk, device, replaced);
             });
             registerForClose(folder, load);

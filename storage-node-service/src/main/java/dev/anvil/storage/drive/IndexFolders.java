@@ -74,6 +74,13 @@ record IndexFolders(Optional<Path> root, boolean automatic) {
         return Optional.of(parent);
     }
 
+    /** Returns the warning for a drive that keeps its index, if an operator has chosen another place for it. */
+    Optional<String> warningIfUnused() {
+        return root.filter(_ -> !automatic)
+                .map(folder -> "the disk of " + folder + " has failed or lacks space, so the index is on the drive"
+                        + " until the next start");
+    }
+
     /** Copying an index saves a rebuild, which also repairs an incomplete copy. */
     private static void replace(Path index, Path source, Path disk, long keptFree) throws IOException {
         FileSystemUtils.deleteRecursively(index);

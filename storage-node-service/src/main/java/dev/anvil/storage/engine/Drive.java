@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -152,7 +153,7 @@ public final class Drive implements AutoCloseable {
         ShardIndexRecovery recovery = new ShardIndexRecovery(
                 directory, superblock.drive(), segments, index, quarantine, readErrors, wiped, progress);
         try {
-            warnings = recovery.run(listing.segments());
+            warnings = new CopyOnWriteArrayList<>(recovery.run(listing.segments()));
             measureSpace();
         } catch (IOException | RuntimeException | Error e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.
@@ -598,6 +599,10 @@ public final class Drive implements AutoCloseable {
                 wiper.wipedUntil(),
                 health.failure().map(StorageFailure::message).or(this::stall),
                 currentWarnings());
+    }
+
+    public void addWarning(String warning) {
+        warnings.add(warning);
     }
 
     private List<String> currentWarnings() {

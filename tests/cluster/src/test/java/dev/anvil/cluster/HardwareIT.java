@@ -155,6 +155,7 @@ class HardwareIT {
         assertThat(drives()).containsAnyOf("loading", "has not answered");
         disks.getFirst().resume();
         await().untilAsserted(() -> assertThat(drives()).doesNotContain("down", "loading"));
+        assertThat(drives()).contains("the disk of " + ssd.folder() + " has failed");
         put();
         assertObjects();
     }
