@@ -130,6 +130,8 @@ final class ProblemTracker {
         return switch (other.kind()) {
             case CATALOGUE_UNREACHABLE, REDUNDANCY_UNKNOWN -> true;
             case NODE_DOWN -> (problem.subject() + ":").startsWith(other.subject() + ":");
+            case DRIVES_FULL, DRIVE_SLOW ->
+                problem.kind() == Kind.DRIVE_WARNING && (problem.subject() + ":").startsWith(other.subject() + ":");
             case COUNTING, OBJECTS_UNREADABLE ->
                 EnumSet.of(Kind.OBJECTS_DEGRADED, Kind.OBJECTS_UNREADABLE, Kind.NO_REDUNDANCY, Kind.NO_NODE_REDUNDANCY)
                         .contains(problem.kind());

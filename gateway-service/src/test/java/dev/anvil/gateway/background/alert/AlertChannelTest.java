@@ -173,6 +173,15 @@ class AlertChannelTest {
     }
 
     @Test
+    void theWarningOfADriveIsNotOverWhileItIsFullOrSlow() {
+        run(5, new Finding(Kind.DRIVE_WARNING, "n1:/d1", Severity.WARN, "warning", ""));
+        run(5, new Finding(Kind.DRIVES_FULL, "n1", Severity.BAD, "full", ""));
+        run(5, new Finding(Kind.DRIVE_SLOW, "n1:/d1", Severity.WARN, "slow", ""));
+
+        assertThat(received).flatMap(AlertMessage::ended).map(Finding::title).containsExactly("full");
+    }
+
+    @Test
     void aProblemIsToldAgainOnlyIfItBecomesWorse() {
         for (int i = 0; i < 3; i++) {
             run(5, DEGRADED);
