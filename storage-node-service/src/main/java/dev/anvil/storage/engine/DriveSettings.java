@@ -30,7 +30,7 @@ public record DriveSettings(
         Duration maintenanceInterval) {
 
     public static final DriveSettings DEFAULTS = new DriveSettings(
-            64 << 20, 4 << 20, 8 << 20, 256 << 20, 4096, Duration.ofHours(1), 0.5, Duration.ofSeconds(1));
+            64 << 20, 4 << 20, 8 << 20, 256 << 20, 65_536, Duration.ofHours(1), 0.5, Duration.ofSeconds(1));
 
     public DriveSettings {
         require(

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,9 @@ public final class Admission {
 
     private static final Duration BUSY_PATIENCE = Duration.ofMillis(20);
 
+    /** Each keeps a shard open on its drives, which accept sixteen times as many from all gateways together. */
+    private static final int MAX_PARKED_UPLOADS = 4_096;
+
     /** The default of Linux. */
     private static final long MAX_SOCKET_BYTES = 4 << 20;
 
@@ -95,7 +99,9 @@ public final class Admission {
     private final Set<Client> queued = new HashSet<>();
     private final AtomicLong parkedUploadBytes = new AtomicLong();
     private final AtomicInteger parkedTransfers = new AtomicInteger();
-    private int parkedWeight;
+    /** For each {@link ConnectionCost#port}. */
+    private final int[] parkedWeight = new int[2];
+
     private long queuedBytes;
     private int waiting;
     private int queries;
@@ -133,6 +139,10 @@ public final class Admission {
         private final Set<Place> places = new HashSet<>();
         private final Deque<Waiter> waiters = new ArrayDeque<>();
         private final Set<Place> parked = new HashSet<>();
+        /** Lets one parked transfer at a time into the line. */
+        private final ReentrantLock turnstile = new ReentrantLock(true);
+
+        private final int[] parkedWeight = new int[2];
         private int held;
         private long queuedBytes;
         private int queuedWeight;
@@ -239,8 +249,7 @@ public final class Admission {
             lock.lock();
             try {
                 // Queued requests leave within seconds.
-                boolean fits = isFair(client, client.parkedBytes, memory.roomBytes() + queuedBytes)
-                        && parkedWeight < maxConnections / 4;
+                boolean fits = hasRoom(memory.roomBytes() + queuedBytes, 1);
                 if (!fits && !evictParked(client) && !client.parked.isEmpty()) {
                     throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
                 }
@@ -257,8 +266,7 @@ public final class Admission {
         public boolean park(long bytes) {
             lock.lock();
             try {
-                if (!isFair(client, client.parkedBytes / 2, memory.roomBytes() - bytes)
-                        || parkedWeight >= maxConnections / 3) {
+                if (!hasRoom(memory.roomBytes() - bytes, 2)) {
                     return false;
                 }
                 heldBytes = bytes;
@@ -272,15 +280,29 @@ public final class Admission {
             }
         }
 
-        /** Waits for a place after {@link #park}. A transfer that has begun is never refused. */
+        /** Parked transfers share these bytes, and a third of the connections of each port. */
+        private boolean hasRoom(long roomBytes, int tolerance) {
+            int port = transfer.cost().port();
+            return isFair(client, client.parkedBytes / tolerance, roomBytes)
+                    && isFair(client, client.parkedWeight[port] / tolerance, maxConnections / 3 - parkedWeight[port]);
+        }
+
+        /**
+         * Waits for a place after {@link #park}. A transfer that has begun is never refused. The transfers of a crowd
+         * continue one by one, so that new requests wait behind few of them, both for a place and for a processor.
+         */
+        @SuppressWarnings("ThreadPriorityCheck") // A virtual thread that yields goes behind those that are ready.
         public void resume() {
             transfer.forgivePause();
+            client.turnstile.lock();
+            Thread.yield();
             lock.lock();
             try {
                 take(this, Kept.NOTHING);
                 unpark();
             } finally {
                 lock.unlock();
+                client.turnstile.unlock();
             }
         }
 
@@ -295,7 +317,10 @@ public final class Admission {
             memory.charge(sign * heldBytes);
             client.parkedBytes += bytes;
             parkedUploadBytes.addAndGet(upload ? bytes : 0);
-            parkedWeight += sign * transfer.cost().weight();
+            int weight = Math.max(
+                    transfer.cost().weight(), upload ? Math.ceilDiv(maxConnections / 3, MAX_PARKED_UPLOADS) : 0);
+            parkedWeight[transfer.cost().port()] += sign * weight;
+            client.parkedWeight[transfer.cost().port()] += sign * weight;
             parkedTransfers.addAndGet(sign);
         }
 
@@ -418,6 +443,11 @@ public final class Admission {
         Waiter waiter = new Waiter(place, kept, lock.newCondition(), ++arrivals);
         if (kept == Kept.PART_OF_RESPONSE) {
             client.waiters.addFirst(waiter);
+        } else if (client.parked.contains(place) && !client.waiters.isEmpty()) {
+            // Transfers that continue alternate with new requests, so that neither kind starves.
+            Waiter first = client.waiters.removeFirst();
+            client.waiters.addFirst(waiter);
+            client.waiters.addFirst(first);
         } else {
             client.waiters.addLast(waiter);
         }
@@ -451,8 +481,8 @@ public final class Admission {
         }
     }
 
-    private boolean isFair(Client client, long heldBytes, long roomBytes) {
-        return heldBytes <= (client == anonymous ? ANONYMOUS_FACTOR : USER_FACTOR) * roomBytes;
+    private boolean isFair(Client client, long held, long room) {
+        return held <= (client == anonymous ? ANONYMOUS_FACTOR : USER_FACTOR) * room;
     }
 
     private void cancel(Waiter waiter) {
@@ -609,17 +639,19 @@ public final class Admission {
         return slowest.isPresent();
     }
 
-    /** Ends the parked transfer that has paused for longest, if there is one. Anonymous ones come first. */
+    /**
+     * Ends the parked transfer that has paused for longest, if there is one. A crowd cannot end the transfers of a user
+     * that holds less, and anonymous requests end no signed ones.
+     */
     private boolean evictParked(Client newcomer) {
         if (System.nanoTime() - newcomer.nextSearchNanos < 0) {
             return false;
         }
-        Optional<SlowTransferDetector> slowest = slowest(anonymous.parked, AbortThreshold.PARKED);
-        if (slowest.isEmpty() && newcomer.user != null) {
-            slowest = users.values().stream()
-                    .flatMap(client -> slowest(client.parked, AbortThreshold.PARKED).stream())
-                    .min(SlowTransferDetector.SLOWEST_FIRST);
-        }
+        Optional<SlowTransferDetector> slowest = Stream.concat(Stream.of(anonymous), users.values().stream())
+                .filter(client ->
+                        client == newcomer || (newcomer.user != null && client.parkedBytes > newcomer.parkedBytes))
+                .flatMap(client -> slowest(client.parked, AbortThreshold.PARKED).stream())
+                .min(SlowTransferDetector.SLOWEST_FIRST);
         slowest.ifPresentOrElse(
                 SlowTransferDetector::evict,
                 () -> newcomer.nextSearchNanos = System.nanoTime() + timeout.toNanos() / EVICTION_CHECKS);

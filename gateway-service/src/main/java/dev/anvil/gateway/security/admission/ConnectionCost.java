@@ -10,4 +10,13 @@ package dev.anvil.gateway.security.admission;
 public record ConnectionCost(long bytes, int weight) {
     /** For gRPC calls, which have accounts of their own. */
     public static final ConnectionCost NONE = new ConnectionCost(0, 0);
+
+    public boolean isRelayed() {
+        return weight > 1;
+    }
+
+    /** Returns 0 for the port of S3, and 1 for the shared port. */
+    int port() {
+        return isRelayed() ? 1 : 0;
+    }
 }

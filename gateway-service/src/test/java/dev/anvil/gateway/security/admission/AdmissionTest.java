@@ -39,10 +39,15 @@ class AdmissionTest {
 
     /** A transfer that gives its place back when it is ended. */
     private final class Upload {
-        final SlowTransferDetector transfer = new SlowTransferDetector(MinRate.NONE, _ -> leave(), nanos::get);
+        final SlowTransferDetector transfer;
         private final Admission.Place place;
 
         Upload(Function<SlowTransferDetector, Admission.Place> admission) {
+            this(admission, 0);
+        }
+
+        Upload(Function<SlowTransferDetector, Admission.Place> admission, int weight) {
+            transfer = new SlowTransferDetector(MinRate.NONE, _ -> leave(), new ConnectionCost(0, weight), nanos::get);
             place = admission.apply(transfer);
         }
 
@@ -412,6 +417,75 @@ class AdmissionTest {
 
         assertThat(fillRoom(admission)).noneMatch(upload -> upload.transfer.isEvicted());
         assertThat(paused.transfer.isEvicted()).isTrue();
+    }
+
+    @Test
+    void aCrowdDoesNotEndThePausedTransfersOfOthers() {
+        Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
+        List<Upload> paused = List.of(upload(admission, OTHER), new Upload(admission::enterAnonymously));
+        assertThat(paused).allMatch(upload -> upload.receives(0, 600).place.park(1 << 20));
+
+        fillRoom(admission);
+
+        assertThat(paused).noneMatch(upload -> upload.transfer.isEvicted());
+    }
+
+    @Test
+    void aCrowdLeavesConnectionsToOtherUsersAndTheOtherPort() {
+        Admission admission = new Admission(withPlaces(4), 3_000, SHORT, MinRate.NONE);
+
+        assertThat(parkAll(admission::enterAnonymously, 30)).isBetween(25, 33);
+        assertThat(parkAll(admission::enterAnonymously, 1)).isBetween(750, 900);
+        assertThat(parkAll(transfer -> admission.enter(USER, transfer), 1)).isGreaterThan(100);
+        assertThat(parkAll(transfer -> admission.enter(OTHER, transfer), 1)).isPositive();
+    }
+
+    @Test
+    void aLargeGatewayDoesNotParkMoreUploadsThanDrivesAccept() {
+        Admission admission = new Admission(withPlaces(4), 600_000, SHORT, MinRate.NONE);
+
+        assertThat(parkAll(transfer -> admission.enter(USER, transfer), 1)).isBetween(3_000, 4_096);
+    }
+
+    /** Returns how many transfers without buffers can be parked. */
+    private int parkAll(Function<SlowTransferDetector, Admission.Place> admission, int weight) {
+        for (int parked = 0; ; parked++) {
+            Upload upload = new Upload(admission, weight);
+            if (!upload.place.park(0)) {
+                upload.leave();
+                return parked;
+            }
+        }
+    }
+
+    @Test
+    void aNewRequestDoesNotWaitBehindAllTransfersThatContinue() throws InterruptedException {
+        Admission admission = new Admission(withPlaces(1), 1_000, LONG, MinRate.NONE);
+        List<Thread> crowd = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            Admission.Place place = enter(admission, USER, 1);
+            assertThat(place.park(0)).isTrue();
+            crowd.add(Thread.ofVirtual().unstarted(() -> {
+                place.resume();
+                place.close();
+            }));
+        }
+        Admission.Place running = enter(admission, USER, 1);
+        crowd.forEach(Thread::start);
+        await().until(() -> admission.waiting() > 0
+                && crowd.stream().noneMatch(thread -> thread.getState() == Thread.State.RUNNABLE));
+        int before = admission.waiting();
+        var request = CompletableFuture.supplyAsync(() -> enter(admission, USER, 1), Thread::startVirtualThread);
+        await().until(() -> admission.waiting() > before);
+
+        running.close();
+
+        try (Admission.Place _ = request.join()) {
+            assertThat(admission.parked()).isEqualTo(19);
+        }
+        for (Thread thread : crowd) {
+            assertThat(thread.join(LONG)).isTrue();
+        }
     }
 
     /** Parks healthy transfers until one is refused. */
