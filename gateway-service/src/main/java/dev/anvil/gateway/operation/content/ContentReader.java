@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +52,9 @@ public final class ContentReader {
 
     /** A client that was behind must take this many units in time before the gateway reads ahead for it again. */
     private static final int SINGLE_UNITS = 16;
+
+    /** The same for a new client in a crowd: more units than its socket takes. */
+    private static final int FIRST_SINGLE_UNITS = 4;
 
     private static final int LAYOUT_BYTES = 1 << 10;
     private static final int BLOB_OFFSET_BYTES = 24;
@@ -133,10 +137,12 @@ public final class ContentReader {
         if (out instanceof PacedOutput paced) {
             if (range.length() > LARGE_BYTES) {
                 paced.requireRoom();
+                progress.singleUnits = paced.isCrowded() ? FIRST_SINGLE_UNITS : 0;
             }
             progress.paceBy(paced, layoutBytes(version));
         }
-        try (PinRenewer.RunningRead _ = pinRenewer.begin(version)) {
+        try (PinRenewer.RunningRead running = pinRenewer.begin(version)) {
+            progress.onSent = running::sent;
             for (PartLayout part : version.parts()) {
                 read(part, key, progress);
             }
@@ -268,6 +274,7 @@ public final class ContentReader {
         private @Nullable PacedOutput paced;
         private long heldBytes;
         private int singleUnits;
+        private IntConsumer onSent = _ -> {};
 
         Progress(ByteRange range, OutputStream out) {
             this.out = BlobSink.to(out);
@@ -285,10 +292,15 @@ public final class ContentReader {
             if (paced == null) {
                 out.write(bytes);
             } else if (!paced.offer(bytes)) {
-                next += length - bytes.remaining();
+                advance(length - bytes.remaining());
                 throw new ClientIsBehind();
             }
-            next += length;
+            advance(length);
+        }
+
+        private void advance(int bytes) {
+            next += bytes;
+            onSent.accept(bytes);
         }
 
         void awaitClient() throws IOException {

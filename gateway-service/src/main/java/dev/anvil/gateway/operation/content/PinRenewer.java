@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -21,7 +22,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Keeps the blobs of long reads if their object is overwritten or deleted in the meantime. The catalogue keeps dead
- * blobs for some time anyway; for reads that take longer, their pins are renewed periodically.
+ * blobs for some time anyway; for reads that take longer, their pins are renewed periodically. No quota
+ * counts such blobs, so a read that stalls loses them.
  */
 @Component
 public final class PinRenewer {
@@ -36,6 +38,11 @@ public final class PinRenewer {
     private static final Duration MIN_DELAY = Duration.ofMillis(100);
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
+    /** What the read of a deleted object must achieve. */
+    private static final int MIN_BYTES_PER_SECOND = 4 << 10;
+
+    private static final Duration MAX_BEHIND = Duration.ofHours(1);
+
     private final BlobPins pins;
     private final Set<RunningRead> running = ConcurrentHashMap.newKeySet();
     /** How long the catalogue keeps dead blobs. Short until its first response. */
@@ -47,8 +54,24 @@ public final class PinRenewer {
         /** Accessed only by the thread that renews the pins. */
         private boolean seen;
 
+        private Duration behind = Duration.ZERO;
+        private final AtomicLong sentBytes = new AtomicLong();
+
         private RunningRead(ObjectVersion version) {
             this.version = version;
+        }
+
+        void sent(int bytes) {
+            sentBytes.addAndGet(bytes);
+        }
+
+        private void countRenewalOfDeadBlobs() {
+            Duration more = behind.plus(untilNextRenewal()).minusSeconds(sentBytes.getAndSet(0) / MIN_BYTES_PER_SECOND);
+            behind = more.isNegative() ? Duration.ZERO : more;
+            if (behind.compareTo(MAX_BEHIND) > 0) {
+                LOG.info("A stalled read no longer keeps its deleted object: blob {}", lastBlob());
+                close();
+            }
         }
 
         /** All blobs of an object become dead at the same time, so the last one represents all of them. */
@@ -90,9 +113,11 @@ public final class PinRenewer {
         try {
             pinnedFor = pins.pin(List.of()).pinnedFor();
             Set<BlobId> dead = pin(longReads.stream().map(RunningRead::lastBlob));
-            pin(longReads.stream()
+            List<RunningRead> ofDead = longReads.stream()
                     .filter(read -> dead.contains(read.lastBlob()))
-                    .flatMap(read -> read.version.blobs()));
+                    .toList();
+            pin(ofDead.stream().flatMap(read -> read.version.blobs()));
+            ofDead.forEach(RunningRead::countRenewalOfDeadBlobs);
         } catch (ServiceFailure e) {
             BackgroundTask.noteFailure(e);
             if (!longReads.isEmpty()) {

@@ -30,8 +30,13 @@ final class ClientChannel extends NioChannel {
     /** The head of a request also exists as raw and decoded texts. */
     private static final int COPIES_OF_HEAD = 4;
 
-    /** Linux doubles it. */
-    private static final int LIMITED_SOCKET_BYTES = 128 << 10;
+    /** A limited socket takes this many bytes after {@link #awaitDrained}, which is more than a unit. */
+    static final int REFILL_BYTES = 320 << 10;
+
+    /** Linux doubles it, and by default allows no more. */
+    private static final int LIMITED_SOCKET_BYTES = 208 << 10;
+
+    private static final int DRAINING_SOCKET_BYTES = 64 << 10;
 
     /** Smaller writes are collected. */
     private static final int MAX_PENDING_BYTES = 16 << 10;
@@ -60,6 +65,7 @@ final class ClientChannel extends NioChannel {
     private volatile @Nullable SlowTransferDetector transfer;
     private long chargedBytes;
     private boolean freed;
+    private boolean limited;
 
     ClientChannel(
             SocketBufferHandler buffers, NioChannel transport, ClientMemory memory, int weight, Duration silence) {
@@ -136,8 +142,33 @@ final class ClientChannel extends NioChannel {
 
     /** Keeps the system from buffering megabytes for this client. It cannot be undone. */
     void limitSocketBuffer() throws IOException {
-        if (sc.getOption(StandardSocketOptions.SO_SNDBUF) > LIMITED_SOCKET_BYTES) {
-            sc.setOption(StandardSocketOptions.SO_SNDBUF, LIMITED_SOCKET_BYTES);
+        if (!limited) {
+            limited = true;
+            resizeIfLimited(LIMITED_SOCKET_BYTES);
+        }
+    }
+
+    boolean isLimited() {
+        return limited;
+    }
+
+    /**
+     * Waits until the socket is writable, or nearly empty if it is limited. A smaller buffer during the wait has the
+     * effect of {@code TCP_NOTSENT_LOWAT}, which Java does not offer.
+     */
+    void awaitDrained(Duration timeout) throws IOException {
+        resizeIfLimited(DRAINING_SOCKET_BYTES);
+        var _ = awaitWritable(timeout.toNanos());
+        resizeIfLimited(LIMITED_SOCKET_BYTES);
+    }
+
+    private void resizeIfLimited(int bytes) throws ClientAbortException {
+        try {
+            if (limited) {
+                sc.setOption(StandardSocketOptions.SO_SNDBUF, bytes);
+            }
+        } catch (IOException e) {
+            throw new ClientAbortException(e);
         }
     }
 

@@ -18,9 +18,6 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
 
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(6);
 
-    /** A client that needs this long for a third of its socket buffer gains little from a large one. */
-    private static final Duration LONG_WAIT = Duration.ofSeconds(1);
-
     /** A paused download keeps the content of a deleted object on the drives. */
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
@@ -29,6 +26,8 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
     private final ClientChannel channel;
     private final TransferPace pace = new TransferPace();
     private ByteBuffer kept = ByteBuffer.allocate(0);
+    private long sentSinceWait;
+    private int largestOffer;
 
     ResponseBodyOutputStream(HttpServletRequest request, HttpRequestState state) throws IOException {
         this.request = request;
@@ -38,12 +37,13 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
     }
 
     @Override
-    public void requireRoom() throws IOException {
+    public void requireRoom() {
         state.place().requireRoom();
-        // A local connection begins with a large buffer, and is fast without it.
-        if (state.place().isCrowded() && request.getRemoteAddr().equals(request.getLocalAddr())) {
-            channel.limitSocketBuffer();
-        }
+    }
+
+    @Override
+    public boolean isCrowded() {
+        return state.place().isCrowded();
     }
 
     /** Content has a known length, so it needs none of Tomcat's filters. */
@@ -51,6 +51,12 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
     public boolean offer(ByteBuffer bytes) throws IOException {
         TomcatInternalsValve.commit(request);
         Admission.Place place = state.place();
+        largestOffer = Math.max(largestOffer, bytes.remaining());
+        sentSinceWait += bytes.remaining();
+        if (sentSinceWait > MIN_KEPT_BYTES
+                && (isCrowded() || state.transfer().cost().isRelayed())) {
+            channel.limitSocketBuffer();
+        }
         int start = bytes.position();
         boolean sent = channel.trySend(bytes);
         while (!sent && pace.patienceNanos(place) > 0) {
@@ -65,14 +71,20 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
         }
         pace.transferred(bytes.position() - start);
         TomcatInternalsValve.countSent(request, bytes.position() - start);
-        return sent;
+        // The next unit would be read for a socket that takes only a part of it, and then be read again.
+        boolean filled =
+                pace.wasSlow() && channel.isLimited() && sentSinceWait + largestOffer > ClientChannel.REFILL_BYTES;
+        return sent && !filled;
     }
 
     @Override
     public void awaitClient(long heldBytes) throws IOException {
         Admission.Place place = state.place();
-        if (!place.park(heldBytes + kept.capacity() + TlsChannel.RECORD_BYTES)) {
-            channel.send(kept);
+        ByteBuffer rest = kept;
+        kept = ByteBuffer.allocate(0);
+        sentSinceWait = 0;
+        if (!place.park(heldBytes + rest.capacity() + TlsChannel.RECORD_BYTES)) {
+            channel.send(rest);
             return;
         }
         long start = System.nanoTime();
@@ -80,12 +92,9 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
             if (System.nanoTime() - start > MAX_PAUSE.toNanos()) {
                 throw new SocketTimeoutException("the client has paused for more than " + MAX_PAUSE);
             }
-            var _ = channel.awaitWritable(PROBE_INTERVAL.toNanos());
-        } while (!channel.trySend(kept));
+            channel.awaitDrained(PROBE_INTERVAL);
+        } while (!channel.trySend(rest));
         pace.resume(place, start);
-        if (place.isCrowded() && System.nanoTime() - start > LONG_WAIT.toNanos()) {
-            channel.limitSocketBuffer();
-        }
     }
 
     @Override

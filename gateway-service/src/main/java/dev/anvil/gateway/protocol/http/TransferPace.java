@@ -17,6 +17,10 @@ final class TransferPace {
         return wasSlow ? 0 : place.patienceNanos() - waitedNanos;
     }
 
+    boolean wasSlow() {
+        return wasSlow;
+    }
+
     void waited(long nanos) {
         waitedNanos += nanos;
     }

@@ -72,6 +72,11 @@ final class ContentReaderTest {
             public void requireRoom() {}
 
             @Override
+            public boolean isCrowded() {
+                return true;
+            }
+
+            @Override
             public boolean offer(ByteBuffer offered) {
                 byte[] taken = new byte[Math.min(offered.remaining(), 100_003)];
                 offered.get(taken);

@@ -95,6 +95,24 @@ final class PinRenewerTest {
     }
 
     @Test
+    void onlyAStalledReadOfADeletedObjectLosesItsBlobs() {
+        List<PartLayout> parts = parts(3);
+        dead.addAll(List.of(blob(parts.get(0)), blob(parts.get(1))));
+        var stalled = reads.begin(version(parts.subList(0, 1)));
+        var slow = reads.begin(version(parts.subList(1, 2)));
+        reads.begin(version(parts.subList(2, 3)));
+        stalled.sent(1 << 30);
+
+        for (Duration time = Duration.ZERO; time.toHours() < 2; time = time.plus(reads.untilNextRenewal())) {
+            stalled.sent(1_000);
+            slow.sent(40_000);
+            reads.renew();
+        }
+
+        assertThat(heldInARound()).containsOnly(blob(parts.get(1)), blob(parts.get(2)));
+    }
+
+    @Test
     void allBlobsOfADeletedObjectAreKeptUntilTheReadEnds() {
         List<PartLayout> parts = parts(MANY);
         parts.forEach(part -> dead.add(blob(part)));
