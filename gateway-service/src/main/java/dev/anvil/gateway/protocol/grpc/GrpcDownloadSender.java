@@ -27,8 +27,10 @@ final class GrpcDownloadSender {
         void run() throws IOException;
     }
 
-    private static final int MAX_CHUNK_BYTES = 512 << 10;
-    private static final int MAX_UNSENT_BYTES = 512 << 10;
+    /** With the unsent bytes, it fits into the account of unread responses once for every place. */
+    private static final int MAX_CHUNK_BYTES = 128 << 10;
+
+    private static final int MAX_UNSENT_BYTES = 128 << 10;
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
 
     private final ServerCallStreamObserver<GetObjectResponse> call;

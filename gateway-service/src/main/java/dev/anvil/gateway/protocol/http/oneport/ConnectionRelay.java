@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -22,7 +23,8 @@ final class ConnectionRelay {
 
     void start(Channel client, ProtocolDetector detector) {
         client.config().setAutoRead(false);
-        client.config().setWriteBufferWaterMark(TomcatConnectionFactory.WATER_MARKS);
+        // The next part of a response is read only when the socket has taken the previous one.
+        client.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1, 1));
         client.config().setRecvByteBufAllocator(TomcatConnectionFactory.receiveBufferAllocator());
         servers.apply(client).addListener(connected -> {
             if (connected.isSuccess()) {

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Relays Tomcat's response to an HTTP/2 client, and stops reading while the client is blocked. */
 final class Http2ResponseRelay extends ChannelInboundHandlerAdapter {
-    private static final int MAX_UNSENT_BYTES = TomcatConnectionFactory.WATER_MARKS.high();
-
     private final Http2ClientStream client;
     private boolean informational;
     private int unsentBytes;
@@ -68,7 +66,7 @@ final class Http2ResponseRelay extends ChannelInboundHandlerAdapter {
     }
 
     private void readUnlessBlocked(ChannelHandlerContext tomcat) {
-        if (unsentBytes < MAX_UNSENT_BYTES) {
+        if (unsentBytes == 0) {
             tomcat.read();
         }
     }

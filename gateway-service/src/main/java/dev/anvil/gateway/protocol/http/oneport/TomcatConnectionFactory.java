@@ -18,8 +18,11 @@ import java.util.function.Supplier;
 /** Opens connections to Tomcat for clients of the shared port, and registers the clients' addresses. */
 final class TomcatConnectionFactory {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+
+    /** Enough for loopback. The system would otherwise keep megabytes for each slow client. */
+    private static final int SOCKET_BYTES = 208 << 10;
     /** The amounts of buffered data at which a side continues and stops reading. */
-    static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(64 * 1024, 256 * 1024);
+    private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(64 * 1024, 256 * 1024);
 
     private final Supplier<? extends SocketAddress> tomcatAddress;
     private final ClientAddressResolver clients;
@@ -60,6 +63,7 @@ final class TomcatConnectionFactory {
                 .channelFactory(new ReflectiveChannelFactory<>(client.getClass()))
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_RCVBUF, SOCKET_BYTES)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, receiveBufferAllocator())
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS)
@@ -80,6 +84,7 @@ final class TomcatConnectionFactory {
 
     static AdaptiveRecvByteBufAllocator receiveBufferAllocator() {
         // Starts small, because a short response occupies the whole buffer until the client has read it.
-        return new AdaptiveRecvByteBufAllocator(4 * 1024, 16 * 1024, 256 * 1024);
+        // The account of unread responses has room for the largest buffer of every running and parked download.
+        return new AdaptiveRecvByteBufAllocator(4 * 1024, 16 * 1024, 128 * 1024);
     }
 }
