@@ -11,6 +11,7 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import io.grpc.Channel;
 import java.io.IOException;
@@ -160,8 +161,25 @@ public final class HistorySpaceGuard {
     private boolean isFreeing(long bytes, Forecast room) {
         long missing = bytes - room.soon();
         // Without any headroom, too few drives work, and no deletion would let the write succeed.
-        return room.headroom() > 0
+        boolean freeing = room.headroom() > 0
                 && (missing <= 0 || drop(missing + room.headroom(), missing) || isCompacting(bytes, room));
+        return freeing || fitsOnEmptierDrives(bytes, room);
+    }
+
+    /** A write fails if several of its drives become full at once. Its retry uses the others from the next view on. */
+    private static boolean fitsOnEmptierDrives(long bytes, Forecast room) {
+        long leastFree = room.view()
+                .up(NodeRole.STORAGE)
+                .flatMap(node -> node.drives().stream())
+                .filter(DriveView::readable)
+                .mapToLong(drive -> drive.space().usableBytes())
+                .min()
+                .orElse(0);
+        Map<DriveId, Long> emptier = Room.freeBytes(
+                room.view(),
+                NodeState::mayAnswer,
+                drive -> drive.space().usableBytes() - leastFree - bytes - SEGMENT_BYTES);
+        return room.drives().withWritable(emptier.keySet()).acceptsBlobs();
     }
 
     /** Full drives slowly free the rest of the promised room, so 507 would come too early. */

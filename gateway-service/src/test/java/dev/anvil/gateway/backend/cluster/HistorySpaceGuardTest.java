@@ -93,6 +93,14 @@ class HistorySpaceGuardTest {
         assertThat(guard.refusal(1, new IOException()).refusal()).isEqualTo(RefusalReason.LIMIT_EXCEEDED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 3", "1, 3", "1, 900"})
+    void clientsRetryARefusalIfEnoughOtherDrivesHaveRoom(long freeOnFullest, long freeOnOthers) {
+        use(node(NodeState.UP, 100, freeOnFullest, 0), node(NodeState.UP, 100, freeOnOthers, 0));
+
+        assertThat(guard.refusal(GB, new IOException()).refusal()).isEqualTo(RefusalReason.LIMIT_EXCEEDED);
+    }
+
     @Test
     void smallWritesAreRetriedWhileFullDrivesFreeTheirLastGarbage() {
         use(node(NodeState.UP, 100, 0, 4));
