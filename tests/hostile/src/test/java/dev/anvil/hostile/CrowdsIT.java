@@ -5,12 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.api.v1.GetObjectRequest;
+import dev.anvil.api.v1.ObjectServiceGrpc;
+import dev.anvil.client.GatewayConnection;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -213,6 +220,82 @@ class CrowdsIT {
         awaitArrival(running);
         awaitParked(2_000);
         measure(kind + " downloads");
+        disperse();
+    }
+
+    @Test
+    void aCrowdAtTheRateOfAVideoReadsEachUnitAboutOnce() throws Exception {
+        String request = get("signed", "large");
+        AtomicLong received = new AtomicLong();
+        Semaphore starting = new Semaphore(200);
+        CountDownLatch running = new CountDownLatch(1_000);
+        gather(1_000, _ -> {
+            starting.acquire();
+            try (CrowdClient client = connect()) {
+                assertThat(client.send(request).head()).startsWith(OK);
+                starting.release();
+                running.countDown();
+                running.await();
+                for (int at = 0; at < CONTENT.length && !finish.await(330, TimeUnit.MILLISECONDS); at += 32 << 10) {
+                    received.addAndGet(client.read(32 << 10).length);
+                }
+            }
+        });
+        awaitArrival(running);
+        await().until(() -> received.get() > 500 << 20);
+        long readBefore = bytesRead();
+        received.set(0);
+
+        Duration beside = smallGet(500);
+        await().until(() -> received.get() > 800 << 20);
+
+        assertThat(bytesRead() - readBefore).isLessThan(received.get() * 3 / 2);
+        Latency.assertAtMost("A small GET beside the videos", beside, usual.multipliedBy(5));
+        disperse();
+    }
+
+    private static long bytesRead() throws IOException {
+        String first = Files.readAllLines(Path.of("/proc/" + up.pid() + "/io")).getFirst();
+        return Long.parseLong(first.substring("rchar: ".length()));
+    }
+
+    @Test
+    void slowDownloadsByGrpcDoNotDisplaceEachOther() throws Exception {
+        URI api = up.apiEndpoint();
+        Metadata headers = new Metadata();
+        try (var login = new GatewayConnection("127.0.0.1", api.getPort(), false, user.keyId(), user.secret())) {
+            headers.put(
+                    Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
+                    "Bearer " + login.token(List.of()).getAccessToken());
+        }
+        int count = (int) WatchersIT.metric(up, "anvil_s3_requests_limit") * 7 / 8;
+        CountDownLatch running = new CountDownLatch(count);
+        gather(count, _ -> {
+            ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", api.getPort())
+                    .usePlaintext()
+                    .flowControlWindow(64 << 10)
+                    .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+                    .build();
+            try {
+                var messages = ObjectServiceGrpc.newBlockingStub(channel)
+                        .getObject(GetObjectRequest.newBuilder()
+                                .setBucketName("crowd")
+                                .setObjectKey("large")
+                                .build());
+                int bytes = messages.next().getChunk().size()
+                        + messages.next().getChunk().size();
+                running.countDown();
+                finish.await();
+                while (messages.hasNext()) {
+                    bytes += messages.next().getChunk().size();
+                }
+                assertThat(bytes).isEqualTo(CONTENT.length);
+            } finally {
+                channel.shutdownNow();
+            }
+        });
+        awaitArrival(running);
+        await().until(() -> accountMiB("unread-responses") >= count / 8);
         disperse();
     }
 
