@@ -42,6 +42,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Gatherers;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -257,6 +258,29 @@ class CrowdsIT {
     private static long bytesRead() throws IOException {
         String first = Files.readAllLines(Path.of("/proc/" + up.pid() + "/io")).getFirst();
         return Long.parseLong(first.substring("rchar: ".length()));
+    }
+
+    @Test
+    void connectionsThatSendOneByteDoNotFillTheMemory() throws Exception {
+        long limit = WatchersIT.metric(up, "anvil_memory_account_limit_bytes{account=\"requests\"") >> 20;
+        List<CrowdClient> flood = new ArrayList<>();
+        try {
+            while (flood.size() < 7_000) {
+                flood.add(new CrowdClient(SocketFactory.getDefault(), user.endpoint()));
+            }
+            for (List<CrowdClient> group :
+                    flood.stream().gather(Gatherers.windowFixed(500)).toList()) {
+                for (CrowdClient client : group) {
+                    client.send(scheme.equals("https") ? "\026" : "G");
+                }
+                var _ = smallGet(3);
+                assertThat(accountMiB("requests")).isLessThan(limit * 2 / 3);
+            }
+        } finally {
+            for (CrowdClient client : flood) {
+                client.close();
+            }
+        }
     }
 
     @Test
