@@ -49,6 +49,7 @@ build() {
     fi
     echo "anvil: building $module (the first time takes a few minutes)" >&2
     touch "$root/target/.anvil-build-began"
+    delete_stale_generated_code
     if ! (cd "$root" && JAVA_HOME=$jdk mvn -B -ntp -pl "$module" -am -Danvil.quick-build -Dmaven.test.skip=true -Dspotless.check.skip=true "${maven_options[@]}" package 9>&-) 2>&1 |
         tee "$log" | sed -nu 's/^\[INFO\] Building \([^ ]*\) .* *\(\[[0-9]*\/[0-9]*\]\)$/  \2 \1/p' >&2; then
         grep -E '^\[ERROR\]' "$log" | head -20 >&2 || true
@@ -57,6 +58,13 @@ build() {
     touch -r "$root/target/.anvil-build-began" "$stamp"
     echo "anvil: built in $((SECONDS - began)) s" >&2
     exec 9>&-
+}
+
+# The generator leaves the classes of removed messages behind, and these no longer compile.
+delete_stale_generated_code() {
+    local module=$root/shared-proto
+    [ -z "$(find "$module/src/main" -newer "$module/target/generated-sources" -print -quit 2>/dev/null)" ] ||
+        rm -rf "$module/target"
 }
 
 # is_stale STAMP JAR FOLDER...: succeeds if the jar is missing, or the sources are newer than both the jar and the stamp
