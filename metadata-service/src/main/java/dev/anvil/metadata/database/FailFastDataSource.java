@@ -34,6 +34,9 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     /** A new primary has cold caches, and gets the sessions and the waiting requests of all nodes at once. */
     private static final Duration MAX_REFILL = Duration.ofSeconds(8);
 
+    /** Most background tasks become due during a switch. Requests get the first sessions and the processor. */
+    private static final Duration HEAD_START_OF_REQUESTS = Duration.ofSeconds(1);
+
     private final HikariDataSource pool;
     private final WriteGuardedDataSource connections;
     private final StandbyBarrier barrier;
@@ -96,6 +99,9 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         }
         for (int attempt = 0; ; attempt++) {
             int number = awaitPrimary();
+            if (number != PrimaryWait.NOT_ELECTED && BackgroundTask.isCaller()) {
+                yieldToRequests();
+            }
             if (!reachable) {
                 throw new SQLTransientConnectionException("the " + pool.getPoolName() + " database is not reachable");
             }
@@ -120,6 +126,15 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
                 TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - beganNanos) >= pool.getConnectionTimeout() / 2;
         return number != PrimaryWait.NOT_ELECTED
                 && ((SqlState.isLostSession(failure) && !hasWaited) || awaitPrimary() != number);
+    }
+
+    private void yieldToRequests() throws SQLException {
+        try {
+            TimeUnit.NANOSECONDS.sleep(HEAD_START_OF_REQUESTS.toNanos() - (nanoTime.getAsLong() - primaryChangedNanos));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLTransientConnectionException("the wait for a connection was interrupted", e);
+        }
     }
 
     private boolean isRefilling() {

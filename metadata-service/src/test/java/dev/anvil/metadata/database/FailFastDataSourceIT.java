@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.database.NoPrimaryException;
 import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TransferQueue;
@@ -71,6 +74,20 @@ class FailFastDataSourceIT {
         source.getConnection().close();
         brokenConnections.set(100);
         assertThatThrownBy(source::getConnection).hasMessage("terminated");
+    }
+
+    @Test
+    void aBackgroundTaskLeavesTheFirstSecondOfANewPrimaryToRequests() throws Exception {
+        FutureTask<Duration> borrow = new FutureTask<>(() -> {
+            long began = System.nanoTime();
+            source.getConnection().close();
+            return Duration.ofNanos(System.nanoTime() - began);
+        });
+        try (BackgroundTask task = BackgroundTask.every(Duration.ofHours(1), "poll", borrow)) {
+            task.start();
+
+            assertThat(borrow.get()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+        }
     }
 
     private void check(PrimaryWait primary) throws InterruptedException {

@@ -63,7 +63,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private static final Logger LOG = LoggerFactory.getLogger(CatalogueNode.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration HURRIED_INTERVAL = Duration.ofMillis(40);
-    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Includes the checkpoint of a large catalogue, during which the primary still serves. */
+    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(45);
 
     /** A rollback by less than two of these intervals may go unnoticed. */
     private static final Duration REVISION_INTERVAL = Duration.ofSeconds(5);
@@ -605,6 +607,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                     HANDOVER_TIMEOUT,
                     () -> !current.status().phase().leads()
                             && (current.route().isPresent() || !othersCanServe(current)));
+            if (current.route().isPresent()) {
+                // The requests that have waited for the handover should not lose the drives of this node too.
+                Thread.sleep(MemberServer.TIME_FOR_DELAYED_REQUESTS);
+            }
         }
         connections.prepareStop();
     }

@@ -37,7 +37,7 @@ final class MemberServer {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
+    static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
     private static final long HEADROOM_BYTES = 128L << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -254,7 +254,8 @@ final class MemberServer {
         session().beginSegment();
         long end = session().flushed();
         long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
-        while (flushedByStandbys().values().stream().anyMatch(flushed -> flushed < end)
+        // The successor would otherwise replay its backlog during the pause.
+        while (session().standbys().values().stream().anyMatch(standby -> standby.replayed() < end)
                 && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_INTERVAL);
         }

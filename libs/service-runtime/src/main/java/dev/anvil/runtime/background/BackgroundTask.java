@@ -205,6 +205,11 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         return Optional.ofNullable(reporter);
     }
 
+    /** Returns whether the calling thread is that of a task, and therefore serves no client. */
+    public static boolean isCaller() {
+        return CURRENT.isBound();
+    }
+
     public String name() {
         return name;
     }
