@@ -134,7 +134,7 @@ final class Machine implements AutoCloseable {
                         .run(
                                 "sh",
                                 "-c",
-                                "echo \"==> $0\"; grep -av 'gateway.access.* [234].. ' \"$0\" | tail -n 400",
+                                "echo \"==> $0\"; grep -av 'gateway.access.* [234].. .* [0-9]\\{1,6\\} us' \"$0\" | tail -n 400",
                                 log.toString())
                         .output());
             }
