@@ -294,7 +294,7 @@ class CrowdsIT {
         }
         int count = (int) WatchersIT.metric(up, "anvil_s3_requests_limit") * 7 / 8;
         CountDownLatch running = new CountDownLatch(count);
-        gather(count, _ -> {
+        gather(count, number -> {
             ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", api.getPort())
                     .usePlaintext()
                     .flowControlWindow(64 << 10)
@@ -310,6 +310,10 @@ class CrowdsIT {
                         + messages.next().getChunk().size();
                 running.countDown();
                 finish.await();
+                if (number == 0) {
+                    // A client that leaves must not cause an error in the log.
+                    return;
+                }
                 while (messages.hasNext()) {
                     bytes += messages.next().getChunk().size();
                 }
@@ -319,7 +323,8 @@ class CrowdsIT {
             }
         });
         awaitArrival(running);
-        await().until(() -> accountMiB("unread-responses") >= count / 8);
+        // Half of the third chunk of each download does not fit into the window of its client.
+        await().until(() -> accountMiB("unread-responses") >= count / 16);
         disperse();
     }
 

@@ -9,6 +9,7 @@ import dev.anvil.runtime.request.RequestIdContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.Context;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -55,7 +56,8 @@ final class GrpcDownloadSender {
                 get(caller, download);
                 call.onCompleted();
             } catch (Throwable e) {
-                call.onError(GrpcResponses.toStatus(e));
+                boolean clientLeft = e instanceof IOException && call.isCancelled();
+                call.onError(clientLeft ? Status.CANCELLED.asException() : GrpcResponses.toStatus(e));
             }
         };
         Thread.ofVirtual().name("download").start(Context.current().wrap(RequestIdContext.propagate(work)));
