@@ -551,7 +551,9 @@ public final class Failover {
                     ? enter(ServerPhase.STOPPING, new FailoverStep.StopPrimary())
                     : new FailoverStep.Checkpoint();
         }
-        return isCheckDue() ? new FailoverStep.Supervise(roster, primary.confirmations(roster)) : null;
+        return isCheckDue()
+                ? new FailoverStep.Supervise(roster, primary.confirmations(roster, this::isStarting))
+                : null;
     }
 
     private @Nullable FailoverStep stepOfStandby() {
@@ -644,10 +646,14 @@ public final class Failover {
             PrimaryTerm primary = state.primary.orElseThrow();
             primary.observe(step.roster(), endOfLog, flushed);
             serverFailure = "";
-            if (primary.confirmations(roster) != step.confirmations()) {
+            if (primary.confirmations(roster, this::isStarting) != step.confirmations()) {
                 hurry();
             }
         });
+    }
+
+    private boolean isStarting(String member) {
+        return statusOf(member).filter(MemberStatus::starting).isPresent();
     }
 
     public synchronized void checkpointed() {
