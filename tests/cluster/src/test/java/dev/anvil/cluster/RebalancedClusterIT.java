@@ -250,10 +250,14 @@ class RebalancedClusterIT {
                     .contains("Shards of a blob were moved during a read");
             awaitIdle(first);
             assertThat(first.rebalancing().getFailedBlobs()).isZero();
-            // Each node has two shards of each of the 18 blobs with 4+2, and one of the three copies of 5 small ones.
+            // A node has two shards of 14 blobs with 4+2, one or two of 4 with 2+2, and a copy of 5 small ones.
+            long total = 0;
             for (NodeInfo node : NodeInfo.all(first.view())) {
-                assertThat(first.shardsOn(node.nodeId())).isEqualTo(2 * 18 + 5);
+                long shards = first.shardsOn(node.nodeId());
+                assertThat(shards).isBetween(2L * 14 + 4 + 5, 2L * 14 + 2 * 4 + 5);
+                total += shards;
             }
+            assertThat(total).isEqualTo(6 * 14 + 4 * 4 + 3 * 5);
 
             second.kill();
             objects.allReadBack(s3, "without a node");
