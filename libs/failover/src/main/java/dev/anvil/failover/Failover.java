@@ -551,9 +551,7 @@ public final class Failover {
                     ? enter(ServerPhase.STOPPING, new FailoverStep.StopPrimary())
                     : new FailoverStep.Checkpoint();
         }
-        return isCheckDue()
-                ? new FailoverStep.Supervise(roster, primary.confirmations(roster, this::isStarting))
-                : null;
+        return isCheckDue() ? new FailoverStep.Supervise(roster, primary.confirmations(roster)) : null;
     }
 
     private @Nullable FailoverStep stepOfStandby() {
@@ -646,14 +644,10 @@ public final class Failover {
             PrimaryTerm primary = state.primary.orElseThrow();
             primary.observe(step.roster(), endOfLog, flushed);
             serverFailure = "";
-            if (primary.confirmations(roster, this::isStarting) != step.confirmations()) {
+            if (primary.confirmations(roster) != step.confirmations()) {
                 hurry();
             }
         });
-    }
-
-    private boolean isStarting(String member) {
-        return statusOf(member).filter(MemberStatus::starting).isPresent();
     }
 
     public synchronized void checkpointed() {

@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /** What a primary has learned about its standbys since its promotion. Not thread-safe. */
 final class PrimaryTerm {
@@ -113,12 +112,9 @@ final class PrimaryTerm {
 
     /**
      * A failover relies on one confirmation. While both standbys keep up, commits wait for both, so that they also
-     * survive the loss of two disks. A node that is starting its services would delay them by seconds.
+     * survive the loss of two disks.
      */
-    int confirmations(Roster roster, Predicate<String> isStarting) {
-        long ready = currentAt.keySet().stream()
-                .filter(id -> roster.counts(id) && !isStarting.test(id))
-                .count();
-        return Math.clamp(ready, 1, Roster.SIZE - 1);
+    int confirmations(Roster roster) {
+        return Math.clamp(currentAt.keySet().stream().filter(roster::counts).count(), 1, Roster.SIZE - 1);
     }
 }

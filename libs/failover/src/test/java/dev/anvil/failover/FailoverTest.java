@@ -97,20 +97,6 @@ class FailoverTest {
     }
 
     @Test
-    void commitsWaitForTheSecondStandbyOnlyWhenItsNodeHasStarted() {
-        start("a", "a");
-        Node primary = cluster.primary();
-        cluster.runUntil(() -> primary.confirmations == 2, MINUTE);
-
-        standbys().getFirst().failover.setStarting(true);
-        cluster.run(5_000);
-        assertThat(primary.confirmations).isOne();
-
-        standbys().getFirst().failover.setStarting(false);
-        cluster.runUntil(() -> primary.confirmations == 2, 5_000);
-    }
-
-    @Test
     void aRestoredMemberDoesNotElectOneThatLacksCommits() {
         start("a", "a");
         Node primary = cluster.primary();

@@ -144,7 +144,6 @@ final class SimulatedMembers {
         final String zone;
         boolean retiring;
         boolean drained;
-        int confirmations;
         Failover failover;
 
         private final double clockRate = 0.97 + 0.06 * random.nextDouble();
@@ -390,10 +389,7 @@ final class SimulatedMembers {
                 }
                 case FailoverStep.Promote(int timeline) -> promote(timeline);
                 case FailoverStep.Supervise _ when leads == 0 -> failover.failed("the server has ended");
-                case FailoverStep.Supervise supervise -> {
-                    confirmations = supervise.confirmations();
-                    failover.supervised(supervise, log.size(), flushed);
-                }
+                case FailoverStep.Supervise supervise -> failover.supervised(supervise, log.size(), flushed);
                 case FailoverStep.Checkpoint _ -> failover.checkpointed();
                 case FailoverStep.StopPrimary _ -> {
                     crashServer();
