@@ -2,6 +2,9 @@ package dev.anvil.metadata.linearizability;
 
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.metadata.database.ServedDatabase;
+import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SeededTest;
@@ -33,7 +36,8 @@ class LinearizabilityIT {
     @SeededTest(regressions = 43_299_368)
     void historyIsLinearizableWithBrokenConnections(long seed) throws Exception {
         AtomicBoolean done = new AtomicBoolean();
-        try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
+        String url = TestPostgres.migrated(Schema.REGIONAL).url();
+        try (RegionalCatalogue catalogue = connect(url)) {
             HistoryRun run = on(catalogue, seed);
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 threads.submit(() -> endBackends(catalogue, run, done, new Random(seed)));
@@ -44,9 +48,16 @@ class LinearizabilityIT {
                 }
             }
             run.requireAnOrder();
-            // Runs after the last termination of a connection, because it must not be interrupted.
+        }
+        // The first pool can still have connections that were terminated just after their last statement.
+        try (RegionalCatalogue catalogue = connect(url)) {
             Invariants.hold(catalogue);
         }
+    }
+
+    private static RegionalCatalogue connect(String url) {
+        return new RegionalCatalogue(
+                RegionalCatalogue.RULES, new ServedDatabase(Schema.REGIONAL, RegionalCatalogue.CONNECTIONS, url));
     }
 
     private static HistoryRun on(RegionalCatalogue catalogue, long seed) {

@@ -1,11 +1,15 @@
 package dev.anvil.cluster;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -51,39 +55,51 @@ record DriveFolders(Path root) {
 
     /** Flips one bit at this many places in the segments of the drive, in place, like a failing disk. */
     void flipBits(int drive, int places, SplittableRandom random) {
-        List<Path> segments = segments(drive);
         for (int i = 0; i < places; i++) {
-            Path segment = segments.get(random.nextInt(segments.size()));
-            try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-                long at = random.nextLong(file.length());
-                file.seek(at);
-                int before = file.read();
-                file.seek(at);
-                file.write(before ^ 1 << random.nextInt(8));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            damage(drive, random.nextInt(Integer.MAX_VALUE), (file, length) -> {
+                long at = random.nextLong(length);
+                ByteBuffer value = ByteBuffer.allocate(1);
+                file.read(value, at);
+                file.write(
+                        value.put(0, (byte) (value.get(0) ^ 1 << random.nextInt(8)))
+                                .flip(),
+                        at);
+            });
         }
     }
 
     /** Truncates a segment of the drive to half of its length. */
     void truncate(int drive, int segment) {
-        try (RandomAccessFile file =
-                new RandomAccessFile(segments(drive).get(segment).toFile(), "rw")) {
-            file.setLength(file.length() / 2);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        damage(drive, segment, (file, length) -> file.truncate(length / 2));
     }
 
     /** Overwrites a segment of the drive with zeros, without changing its length. */
     void zero(int drive, int segment) {
-        try (RandomAccessFile file =
-                new RandomAccessFile(segments(drive).get(segment).toFile(), "rw")) {
-            file.write(new byte[(int) file.length()]);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        damage(drive, segment, (file, length) -> file.write(ByteBuffer.allocate((int) length), 0));
+    }
+
+    private interface Damage {
+        void apply(FileChannel file, long length) throws IOException;
+    }
+
+    /** Takes the next segment if the running node has just created or deleted this one. */
+    private void damage(int drive, int segment, Damage damage) {
+        List<Path> segments = segments(drive);
+        Collections.rotate(segments, -segment);
+        for (Path path : segments) {
+            try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                long length = file.size();
+                if (length > 0) {
+                    damage.apply(file, length);
+                    return;
+                }
+            } catch (NoSuchFileException _) {
+                // Compaction has deleted it.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
+        throw new AssertionError("drive " + drive + " has no segment with content");
     }
 
     private List<Path> segments(int drive) {
