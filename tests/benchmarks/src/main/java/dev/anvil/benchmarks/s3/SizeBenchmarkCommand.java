@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -43,6 +44,8 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
 
     private final String command = System.getenv().getOrDefault("ANVIL_COMMAND", "anvil");
     private final Path folder = Path.of("anvil-bench-size").toAbsolutePath();
+    private final Path models = Path.of(folder + "-disks");
+    private final List<ModelledDisk> disks = new ArrayList<>();
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -55,6 +58,11 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
 
     @Option(names = "--drives", defaultValue = "1", description = "Default: ${DEFAULT-VALUE}.")
     private int drives;
+
+    @Option(
+            names = "--rotating",
+            description = "Start cold, on a model of rotating disks. It needs root, and keeps the drives in memory.")
+    private boolean rotating;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -70,6 +78,9 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
                 "Shards on each drive",
                 Stream.concat(Stream.of(NEW, AGED), sizes.stream().map(ResultTable::number))
                         .toList());
+        while (rotating && disks.size() < drives) {
+            disks.add(ModelledDisk.mount(driveFolders().get(disks.size())));
+        }
         AnvilProcess node = start();
         cleanUpAtExit(node);
         try {
@@ -83,7 +94,10 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
                 String column = ResultTable.number(size);
                 long began = System.nanoTime();
                 node = awaitDrives(start());
-                results.add("seconds until ready, without an index", column, secondsSince(began));
+                // The model is switched off while the drives are prepared.
+                if (!rotating) {
+                    results.add("seconds until ready, without an index", column, secondsSince(began));
+                }
                 results.add("MiB of memory at most, without an index", column, counter(node, "status", "VmHWM") / 1024);
                 node = measure(node, column, results);
             }
@@ -104,9 +118,17 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
         before.killNode();
         killed.forEach(process -> process.onExit().join());
 
+        if (rotating) {
+            PageCache.evict(driveFolders());
+        }
+        disks.forEach(disk -> disk.model().setSlowdown(1));
+        long seeksBefore = seeks();
         long began = System.nanoTime();
         AnvilProcess node = awaitDrives(start());
         results.add("seconds until ready, after `kill -9`", column, secondsSince(began));
+        if (rotating) {
+            results.add("seeks until ready, on the model", column, (double) (seeks() - seeksBefore));
+        }
         results.add("reads until ready", column, counter(node, "io", "syscr"));
         results.add("MiB read until ready", column, counter(node, "io", "rchar") / (1 << 20));
         results.add("MiB of memory", column, counter(node, "status", "VmRSS") / 1024);
@@ -128,7 +150,19 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
                 results.add("ms for a " + workload + ", 99th percentile", column, result.millis(99));
             }
         }
+        disks.forEach(disk -> disk.model().setSlowdown(0));
         return node;
+    }
+
+    private long seeks() {
+        return disks.stream().mapToLong(disk -> disk.model().counts().seeks()).sum();
+    }
+
+    private List<Path> driveFolders() {
+        Path parent = rotating ? models : folder.resolve("drives");
+        return IntStream.rangeClosed(1, drives)
+                .mapToObj(drive -> parent.resolve("drive-" + drive))
+                .toList();
     }
 
     private WorkloadRunner client(S3Session session) {
@@ -146,14 +180,14 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
         List<String> tool = new ArrayList<>(server.subList(0, jar));
         tool.addAll(List.of("-cp", server.get(jar + 1), "dev.anvil.storage.engine.SyntheticDrive"));
         tool.addAll(List.of(action, String.valueOf(amount), Instant.now().toString()));
-        for (int drive = 1; drive <= drives; drive++) {
-            tool.add(folder.resolve("drives/drive-" + drive).toString());
-        }
+        driveFolders().forEach(drive -> tool.add(drive.toString()));
         AnvilProcess.run(Map.of(), tool.toArray(String[]::new));
     }
 
     private AnvilProcess start() throws IOException, InterruptedException {
-        return AnvilProcess.start(command, folder, drives, SETTINGS);
+        return rotating
+                ? AnvilProcess.start(command, folder, driveFolders(), SETTINGS)
+                : AnvilProcess.start(command, folder, drives, SETTINGS);
     }
 
     /** Needs no timeout, because a drive fails if it makes no progress. */
@@ -185,6 +219,11 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             try {
                 node.close();
+                for (ModelledDisk disk : disks) {
+                    disk.unmount();
+                    Files.delete(disk.folder());
+                }
+                Files.deleteIfExists(models);
             } catch (IOException | InterruptedException e) {
                 printProgress("cannot stop Anvil and delete " + folder + ": " + e.getMessage());
             }
