@@ -98,15 +98,6 @@ begin
     return freed;
 end $$;
 
--- The drives of the slots that have a shard.
-create or replace function drives_in(p_placement bytea) returns uuid[] language sql immutable parallel safe
-as $$
-    select array_remove(
-        array(select encode(substr(p_placement, at + 1, 16), 'hex')::uuid
-            from generate_series(0, length(p_placement) - 32, 32) as at),
-        '00000000-0000-0000-0000-000000000000')
-$$;
-
 -- Passes up to p_limit blobs of deleted backups on to an older backup, or reclaims them. Returns their number.
 create or replace function release_kept_blobs(p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$

@@ -87,9 +87,7 @@ language plpgsql as $$
 begin
     if length(p_strays) > 0 then
         insert into stray_shard (shard_id, drive_id, blob_id)
-        select encode(substr(p_strays, at + 17, 16), 'hex')::uuid, encode(substr(p_strays, at + 1, 16), 'hex')::uuid,
-            p_blob
-        from generate_series(0, length(p_strays) - 32, 32) as at
+        select shard_id, drive_id, p_blob from slots_of(p_blob, p_strays)
         on conflict do nothing;
     end if;
 end $$;
@@ -118,12 +116,10 @@ begin
     select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from released;
     -- Shards on lost drives were not really deleted. If such a drive returns, its sweep must expect them.
     insert into abandoned_shards as a
-    select drive, count(*)
-    from blob d, generate_series(0, length(d.placement) - 32, 32) as at,
-        lateral (select encode(substr(d.placement, at + 1, 16), 'hex')::uuid as drive) as slot
-    where lost <> '{}' and d.blob_id = any (p_blobs) and d.state = blob_dead() and drive = any (lost)
-        and encode(substr(d.placement, at + 17, 16), 'hex')::uuid = any (p_shards)
-    group by drive order by drive
+    select drive_id, count(*) from blob d, slots_of(d.blob_id, d.placement)
+    where lost <> '{}' and d.blob_id = any (p_blobs) and d.state = blob_dead() and drive_id = any (lost)
+        and shard_id = any (p_shards)
+    group by drive_id order by drive_id
     on conflict (drive_id) do update set shards = a.shards + excluded.shards;
     delete from stray_shard s
     where s.shard_id = any (p_shards)
@@ -135,11 +131,10 @@ begin
     from (
         select blob_id, bool_and(slot = nothing) as none, string_agg(slot, '' order by at) as placement
         from (
-            select d.blob_id, at,
-                case when (d.blob_id, encode(substr(d.placement, at + 17, 16), 'hex')::uuid)
-                        in (select * from unnest(p_owners, p_shards))
-                    then nothing else substr(d.placement, at + 1, 32) end as slot
-            from blob d cross join generate_series(0, length(d.placement) - 32, 32) as at
+            select d.blob_id, s.slot as at,
+                case when (d.blob_id, s.shard_id) in (select * from unnest(p_owners, p_shards))
+                    then nothing else s.packed end as slot
+            from blob d, slots_of(d.blob_id, d.placement) s
             where d.blob_id = any (p_blobs) and d.state = blob_dead()
         ) as slots
         group by blob_id
@@ -173,6 +168,7 @@ begin
     if not found or known.state <> blob_live() then
         return 'LOST';
     end if;
+    known.placement := full_placement(known.blob_id, known.placement);
     same_coding := (known.data, known.parity, known.unit_bytes) = (p_new.data, p_new.parity, p_new.unit_bytes);
     select string_agg(slot, '' order by at),
         (same_coding or bool_and(slot <> nothing))
@@ -180,9 +176,9 @@ begin
                 = count(distinct substr(slot, 1, 16)) filter (where slot <> nothing)
     into merged, is_valid
     from (
-        select at, case when same_coding and substr(p_new.placement, at + 1, 32) = nothing
-            then substr(known.placement, at + 1, 32) else substr(p_new.placement, at + 1, 32) end as slot
-        from generate_series(0, length(p_new.placement) - 32, 32) as at
+        select s.slot as at, case when same_coding and s.packed = nothing
+            then substr(known.placement, s.slot * 32 + 1, 32) else s.packed end as slot
+        from slots_of(p_new.blob_id, p_new.placement) s
     ) as slots;
     if same_coding and merged = known.placement then
         return 'OK';
@@ -214,7 +210,7 @@ begin
     return 'OK';
 end $$;
 
--- Makes the dead blob p_retired of the shards that a blob had before it got p_placement.
+-- Makes the dead blob p_retired of the shards that a blob had before it got p_placement, which has the full form.
 create or replace function retire_shards(
     p_former blob, p_placement bytea, p_retired uuid, p_needs_space boolean, p_reclaim_delay interval
 ) returns void language plpgsql as $$
@@ -224,9 +220,8 @@ declare
     retired bytea;
 begin
     -- A shard that is anywhere in the new placement is never retired.
-    select string_agg(case when position(slot in p_placement) > 0 then nothing else slot end, '' order by at)
-    into retired
-    from generate_series(0, length(p_former.placement) - 32, 32) as at, substr(p_former.placement, at + 1, 32) as slot;
+    select string_agg(case when position(packed in p_placement) > 0 then nothing else packed end, '' order by slot)
+    into retired from slots_of(p_former.blob_id, p_former.placement);
     if btrim(retired, nothing) = '' then
         return;
     end if;
@@ -236,9 +231,7 @@ begin
     -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early,
     -- and count them as signs of a catalogue that lost rows.
     insert into stray_shard (shard_id, drive_id, blob_id)
-    select encode(substr(slot, 17, 16), 'hex')::uuid, encode(substr(slot, 1, 16), 'hex')::uuid, p_retired
-    from generate_series(0, length(retired) - 32, 32) as at, substr(retired, at + 1, 32) as slot
-    where slot <> nothing
+    select shard_id, drive_id, p_retired from slots_of(p_retired, retired) where packed <> nothing
     on conflict (shard_id, drive_id) do update set blob_id = excluded.blob_id;
     perform reclaim_or_keep(array[p_retired], delay, p_former.blob_id);
     if p_needs_space then
@@ -278,11 +271,7 @@ begin
         union
         select b.blob_id, s.id
         from unnest(p_shards) as s (id)
-        -- As in garbage_shards: the ids of a blob and of its shards differ in a few bits.
-        join blob b on b.blob_id between overlay(s.id::text placing '7000-8000-000000000000' from 15)::uuid
-                and overlay(s.id::text placing '7fff-bfff-ffffffffffff' from 15)::uuid
-            and right(b.blob_id::text, 17) = right(s.id::text, 17)
-            and (position(uuid_send(p_drive) || uuid_send(s.id) in b.placement) - 1) % 32 = 0
+        join blob b on has_derived_shard(b.blob_id, b.placement, p_drive, s.id)
         -- Blobs are locked by id.
         order by 1
     loop
@@ -297,8 +286,7 @@ begin
 end $$;
 
 -- The garbage among these shards of a drive (rule S): shards that are older than p_sweep_age by the catalogue's clock
--- and in no placement. Shard ids differ from their blob's id in twelve bits at most, so the blob is one of the few of
--- that millisecond.
+-- and in no placement.
 create or replace function garbage_shards(p_drive uuid, p_shards uuid[], p_births timestamptz[], p_sweep_age interval)
 returns setof uuid language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
@@ -309,10 +297,5 @@ begin
     where s.birth < clock_timestamp() - p_sweep_age
         and not exists (
             select from stray_shard y where y.shard_id = s.id and y.drive_id = p_drive)
-        and not exists (
-            select from blob b
-            where b.blob_id between overlay(s.id::text placing '7000-8000-000000000000' from 15)::uuid
-                    and overlay(s.id::text placing '7fff-bfff-ffffffffffff' from 15)::uuid
-                and right(b.blob_id::text, 17) = right(s.id::text, 17)
-                and (position(uuid_send(p_drive) || uuid_send(s.id) in b.placement) - 1) % 32 = 0);
+        and not exists (select from blob b where has_derived_shard(b.blob_id, b.placement, p_drive, s.id));
 end $$;

@@ -16,13 +16,10 @@ $$;
 create or replace function note_changed_blob() returns trigger language plpgsql as $$
 begin
     insert into changed_blob (blob_id, abandoned_on)
-    select new.blob_id, array_agg(drive)
-    from census, generate_series(0, length(old.placement) - 32, 32) as at,
-        lateral (
-            select encode(substr(old.placement, at + 1, 16), 'hex')::uuid as drive,
-                encode(substr(old.placement, at + 17, 16), 'hex')::uuid as shard) as former
-    where only_row and substr(old.placement, at + 1, 32) <> substr(new.placement, at + 1, 32)
-        and (drive = any (lost_drives) or shard = any (old.damaged_shards));
+    select new.blob_id, array_agg(drive_id)
+    from census, slots_of(old.blob_id, old.placement) as former
+    where only_row and (drive_id = any (lost_drives) or shard_id = any (old.damaged_shards))
+        and (former.slot, former.packed) not in (select slot, packed from slots_of(new.blob_id, new.placement));
     return null;
 end $$;
 

@@ -227,7 +227,7 @@ end $$;
 create or replace function list_layers(
     p_bucket uuid, p_at text, p_prefix text, p_delimiter text, p_after text, p_limit integer, p_scan integer
 ) returns table (
-    kind integer, key text, version_id uuid, size bigint, etag text, modified timestamptz, checksums jsonb,
+    kind integer, key text, version_id uuid, size bigint, etag text, modified timestamptz, checksums text,
     storage_class text
 ) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$

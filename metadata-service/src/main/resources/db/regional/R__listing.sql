@@ -81,13 +81,13 @@ end $$;
 create or replace function objects_from(
     p_bucket uuid, p_start text, p_beyond text, p_skipped integer, p_delimiter text, p_behind text, p_walking boolean
 ) returns table (
-    key text, at integer, version_id uuid, size bigint, etag text, modified timestamptz, checksums jsonb,
+    key text, at integer, version_id uuid, size bigint, etag text, modified timestamptz, checksums text,
     storage_class text, marker boolean
 ) language sql stable as $$
     with recursive walk (
         key, at, version_id, size, etag, modified, checksums, attributes, marker, position, ahead
     ) as (
-        select null::text collate "C", 0, null::uuid, null::bigint, null::text, null::timestamptz, null::jsonb,
+        select null::text collate "C", 0, null::uuid, null::bigint, null::text, null::timestamptz, null::text,
             null::jsonb, null::boolean, p_start collate "C", 4
         where p_walking
         union all
@@ -140,7 +140,7 @@ $$;
 create or replace function list_objects(
     p_bucket uuid, p_prefix text, p_delimiter text, p_after text, p_limit integer, p_scan integer
 ) returns table (
-    kind integer, key text, version_id uuid, size bigint, etag text, modified timestamptz, checksums jsonb,
+    kind integer, key text, version_id uuid, size bigint, etag text, modified timestamptz, checksums text,
     storage_class text
 ) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
@@ -193,21 +193,15 @@ begin
     end loop;
 end $$;
 
--- Apart from packed_object, because PostgreSQL does not inline a function with a subquery.
-create or replace function packed_checksums(p_checksums jsonb) returns text language sql stable parallel safe as $$
-    select concat_ws(chr(1), string_agg(c ->> 'algorithm', ','), bool_or(c ? 'parts'))
-    from jsonb_array_elements(p_checksums) c
-$$;
-
 create or replace function packed_object(
     p_key text, p_version uuid, p_size bigint, p_modified timestamptz, p_etag text, p_attributes jsonb,
-    p_checksums jsonb
+    p_checksums text
 ) returns bytea language sql stable parallel safe as $$
     select uuid_send(p_version) || int8send(p_size) || timestamptz_send(p_modified) || textsend(concat_ws(
         chr(1), p_etag, coalesce(p_attributes ->> 'storageClass', ''),
-        case when jsonb_array_length(p_checksums) > 1 then packed_checksums(p_checksums)
-            when p_checksums -> 0 ? 'parts' then (p_checksums -> 0 ->> 'algorithm') || chr(1) || 't'
-            else coalesce((p_checksums -> 0 ->> 'algorithm') || chr(1), chr(1)) end,
+        case when strpos(p_checksums, ',') > 0 then regexp_replace(p_checksums, ':[^,]*', '', 'g')
+            else coalesce(split_part(p_checksums, ':', 1), '') end,
+        case when strpos(p_checksums, '-') > 0 then 't' else '' end,
         p_key)) || '\x00'::bytea
 $$;
 
@@ -305,7 +299,7 @@ create or replace function versions_from(
     p_bucket uuid, p_start text, p_beyond text, p_prefix text, p_delimiter text, p_below bigint
 ) returns table (
     key text, version_id uuid, latest boolean, delete_marker boolean, size bigint, etag text, modified timestamptz,
-    checksums jsonb, storage_class text
+    checksums text, storage_class text
 ) language sql stable as $$
     select n.key, v.version_id, v.latest, v.delete_marker, v.size, v.etag, v.modified, v.checksums,
         v.attributes ->> 'storageClass'
@@ -330,7 +324,7 @@ create or replace function list_versions(
     p_at text
 ) returns table (
     kind integer, key text, version_id uuid, latest boolean, delete_marker boolean, size bigint, etag text,
-    modified timestamptz, checksums jsonb, storage_class text
+    modified timestamptz, checksums text, storage_class text
 ) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
 as $$

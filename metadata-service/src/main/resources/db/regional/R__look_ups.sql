@@ -67,7 +67,7 @@ end $$;
 -- The parts of a multipart object after a number; no rows for other objects.
 create or replace function describe_parts(
     p_bucket uuid, p_key text, p_version uuid, p_after integer, p_limit integer, p_at text
-) returns table (part_number integer, size bigint, etag text, checksums jsonb) language plpgsql stable
+) returns table (part_number integer, size bigint, etag text, checksums text) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
 declare

@@ -77,7 +77,7 @@ create or replace function begin_completion(
     p_bucket uuid, p_key text, p_upload text,
     out outcome text, out attributes jsonb, out tags jsonb, out checksum_algorithm text,
     out checksum_full_object boolean, out completed timestamptz, out completed_version_id uuid,
-    out completed_size bigint, out completed_etag text, out completed_checksums jsonb, out versioned boolean
+    out completed_size bigint, out completed_etag text, out completed_checksums text, out versioned boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
 begin

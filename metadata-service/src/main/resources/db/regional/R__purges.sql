@@ -283,8 +283,8 @@ begin
     end if;
     return next p_version.size || ' ' || p_version.etag;
     return query
-    select p_version.size || ' ' || checksum::text from jsonb_array_elements(p_version.checksums) as checksum
-    where checksum ->> 'algorithm' in ('MD5', 'SHA1', 'SHA256', 'SHA512');
+    select p_version.size || ' ' || checksum from string_to_table(p_version.checksums, ',') as checksum
+    where split_part(checksum, ':', 1) in ('MD5', 'SHA1', 'SHA256', 'SHA512');
     if p_version.part_count > 0 then
         return query
         select blob_id::text from version_part

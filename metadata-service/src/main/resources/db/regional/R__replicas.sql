@@ -175,8 +175,7 @@ create or replace function digests_of(p_version object_version)
 returns table (part_number integer, size bigint, etag text, sha256 bytea) language sql stable as $$
     select p.part_number, p.size, p.etag, coalesce(
         (select b.sha256 from blob b where b.blob_id = p.blob_id),
-        (select decode(c ->> 'value', 'base64') from jsonb_array_elements(p.checksums) as c
-        where c ->> 'algorithm' = 'SHA256'))
+        decode(substring(p.checksums from '(?:^|,)SHA256:([^,-]*)'), 'base64'))
     from (
         select v.part_number, v.size, v.etag, v.blob_id, v.checksums from version_part v
         where v.bucket_id = p_version.bucket_id and v.commit_id = p_version.commit_id

@@ -127,6 +127,8 @@ create table object_version (
     size bigint not null check (size >= 0),
     ordinal bigint not null,
     modified timestamptz not null,
+    -- When the row got this state, by the catalogue's clock.
+    since timestamptz not null,
     part_count integer not null,
     latest boolean not null,
     delete_marker boolean not null,
@@ -138,7 +140,8 @@ create table object_version (
     retain_until timestamptz,
     key text collate "C" not null,
     etag text not null,
-    checksums jsonb,
+    -- ALGORITHM:BASE64, followed by -PARTS if it is composite. Commas separate several.
+    checksums text,
     attributes jsonb,
     tags jsonb,
     encryption jsonb,
@@ -147,8 +150,6 @@ create table object_version (
     tags_changed timestamptz,
     retention_changed timestamptz,
     legal_hold_changed timestamptz,
-    -- When the row got this state, by the catalogue's clock.
-    since timestamptz not null,
     -- The commit that brought the content, if the row was cloned by a restore, a branch or a change of its tags.
     origin uuid,
     -- True if an HTML form has uploaded the content, otherwise null. It only decides the type of the event.
@@ -166,7 +167,7 @@ begin
         -- The fill factor leaves room for updates in place: they change no indexed column and need no index entry.
         execute format(
             'create table object_version_%s partition of object_version for values with (modulus 16, remainder %s)
-                with (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.05)',
+                with (fillfactor = 95, autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.05)',
             remainder, remainder);
     end loop;
 end $$;
@@ -186,13 +187,12 @@ create table version_part (
     size bigint not null,
     blob_id uuid,
     etag text not null,
-    checksums jsonb,
+    checksums text,
     primary key (bucket_id, commit_id, part_number)
 );
 
--- Bytes on drives. placement has 32 bytes for each slot: the drive's id and the shard's id, or zeros for a shard that
--- was not written. A forgotten blob stays as a tombstone for as long as its shards could still be committed, so that a
--- repeated commit finds that it was applied.
+-- Bytes on drives. placement has the ids of the drive and the shard for each slot (slots_of). A forgotten blob stays as
+-- a tombstone for as long as its shards could still be committed, so that a repeated commit finds that it was applied.
 create table blob (
     blob_id uuid primary key,
     length bigint not null,
@@ -215,7 +215,7 @@ create table blob (
     -- Shards that were reported as corrupt or missing. An id has no meaning once the shard has left the placement.
     damaged_shards uuid[],
     check ((state = 1) = (refs > 0))
-) with (fillfactor = 90, autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.05);
+) with (autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.05);
 create index blob_forgotten on blob (born) where state = 3;
 create index blob_retired on blob (retired_from) where retired_from is not null;
 
@@ -259,7 +259,7 @@ create table upload (
     completed_version_id uuid,
     completed_size bigint,
     completed_etag text,
-    completed_checksums jsonb,
+    completed_checksums text,
     -- The conditions with which an upload was created. They are checked when it is completed.
     if_match text,
     if_none_match text,
@@ -277,7 +277,7 @@ create table upload_part (
     blob_id uuid,
     modified timestamptz not null,
     etag text not null,
-    checksums jsonb,
+    checksums text,
     primary key (bucket_id, upload_id, part_number)
 );
 
@@ -325,7 +325,7 @@ create type put as (
     blob new_blob,
     size bigint,
     etag text,
-    checksums jsonb,
+    checksums text,
     attributes jsonb,
     tags jsonb,
     -- Rare columns of object_version by name, such as the retention, and what check_replica needs to know.

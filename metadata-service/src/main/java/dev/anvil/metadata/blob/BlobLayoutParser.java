@@ -55,6 +55,6 @@ public final class BlobLayoutParser {
         int unitBytes = buffer.getInt();
         byte[] placement = new byte[buffer.getInt()];
         buffer.get(placement);
-        return new BlobLayout(id, length, scheme, unitBytes, ShardPlacementCodec.decode(placement));
+        return new BlobLayout(id, length, scheme, unitBytes, ShardPlacementCodec.decode(id, placement));
     }
 }

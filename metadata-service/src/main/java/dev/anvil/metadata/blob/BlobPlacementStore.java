@@ -230,10 +230,9 @@ public final class BlobPlacementStore {
                 .params(after == null ? new UUID(0, 0) : after.value(), limit)
                 .query((row, _) -> {
                     byte[] packed = row.getBytes("placement");
+                    BlobId id = new BlobId(row.getObject("blob_id", UUID.class));
                     return new BlobPlacement(
-                            new BlobId(row.getObject("blob_id", UUID.class)),
-                            ShardPlacementCodec.slots(packed),
-                            ShardPlacementCodec.decode(packed));
+                            id, ShardPlacementCodec.slots(packed), ShardPlacementCodec.decode(id, packed));
                 })
                 .list());
     }
@@ -261,16 +260,14 @@ public final class BlobPlacementStore {
                             select blob_id, placement from blob
                             where state = blob_live() and blob_id > :after order by blob_id limit :limit
                         ), counted as (
-                            select slot.drive, count(*) as blobs
-                            from page cross join lateral (
-                                select distinct substr(placement, at + 1, 16) as drive
-                                from generate_series(0, length(placement) - 32, 32) as at) as slot
-                            group by slot.drive
+                            select drive_id, count(*) as blobs
+                            from page, lateral (select distinct drive_id from slots_of(blob_id, placement)) as slot
+                            group by drive_id
                         )
                         select coalesce(blobs, 0) as blobs,
                             (select blob_id from page order by blob_id offset :limit - 1) as last
                         from unnest(:drives::uuid[]) with ordinality as drive (id, place)
-                        left join counted on counted.drive = uuid_send(drive.id)
+                        left join counted on counted.drive_id = drive.id
                         order by place""")
                 .param("after", after)
                 .param("limit", limit)
@@ -311,9 +308,8 @@ public final class BlobPlacementStore {
                     """
                     with page as materialized (
                         select blob_id, data, parity, length, (
-                            select count(*) from generate_series(0, length(placement) - 32, 32) as at
-                            where substr(placement, at + 1, 16)
-                                = any (array(select uuid_send(id) from unnest(?::uuid[]) as id))) as shards
+                            select count(*) from slots_of(blob_id, placement)
+                            where drive_id = any (?::uuid[])) as shards
                         from blob where state = blob_live() and blob_id > ? order by blob_id limit ?)
                     select data, parity, length <= ? as small, count(*) filter (where shards > 0) as blobs,
                         sum(length) filter (where shards > 0) as bytes, sum(length / data * shards) as on_drives,

@@ -56,7 +56,7 @@ public final class BlobSqlParameters {
                 .with("data", blob.scheme().data())
                 .with("parity", blob.scheme().parity())
                 .with("unit_bytes", blob.unitBytes())
-                .with("placement", ShardPlacementCodec.encode(blob.shards(), slots))
+                .with("placement", ShardPlacementCodec.encode(blob))
                 .with("strays", strays(blob))
                 .with("needs_repair", blob.shards().size() < slots)
                 .with("oldest", oldest)
@@ -71,7 +71,7 @@ public final class BlobSqlParameters {
                 strays.put(strays.size(), placement);
             }
         }
-        return strays.isEmpty() ? null : ShardPlacementCodec.encode(strays, strays.size());
+        return strays.isEmpty() ? null : ShardPlacementCodec.encodeFully(strays, strays.size());
     }
 
     public Map<String, String> ageLimits() {

@@ -4,11 +4,13 @@ import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.blob.ShardPlacementCodec;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.v1.CensusGroup;
 import dev.anvil.metadata.v1.CensusGroup.Condition;
+import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
-import java.nio.ByteBuffer;
+import dev.anvil.model.ShardPlacement;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -28,7 +30,6 @@ final class BlobTally {
     private static final String COLUMNS = "blob_id, state = blob_live() as live, placement, data, length,"
             + " damaged_shards, placement_version, repair_noted";
     private static final int PAGE = 2_000;
-    private static final int SLOT_BYTES = 32;
 
     private final Map<DriveId, DriveTopology.Member> readable;
     private final Set<DriveId> lost;
@@ -90,8 +91,10 @@ final class BlobTally {
             return id;
         }
         Array damaged = row.getArray("damaged_shards");
-        Shards shards =
-                examine(row.getBytes("placement"), damaged == null ? List.of() : List.of((UUID[]) damaged.getArray()));
+        Shards shards = examine(
+                new BlobId(id),
+                row.getBytes("placement"),
+                damaged == null ? List.of() : List.of((UUID[]) damaged.getArray()));
         int needed = row.getShort("data");
         long length = row.getLong("length");
         Condition condition = condition(shards, needed);
@@ -112,23 +115,18 @@ final class BlobTally {
     /** @param lost the shards that were never written, or are on lost drives */
     private record Shards(List<DriveTopology.Member> intact, int damaged, int lost, int absent) {}
 
-    /** Reads the format of {@code ShardPlacementCodec}, without its map for each blob. */
-    private Shards examine(byte[] placement, List<UUID> damagedShards) {
-        int slots = placement.length / SLOT_BYTES;
+    private Shards examine(BlobId blob, byte[] placement, List<UUID> damagedShards) {
+        int slots = ShardPlacementCodec.slots(placement);
         List<DriveTopology.Member> intact = new ArrayList<>(slots);
         int damaged = 0;
         int absent = 0;
-        for (ByteBuffer bytes = ByteBuffer.wrap(placement); bytes.hasRemaining(); ) {
-            DriveId id = new DriveId(new UUID(bytes.getLong(), bytes.getLong()));
-            UUID shard = new UUID(bytes.getLong(), bytes.getLong());
-            if (shard.getMostSignificantBits() == 0) {
-                continue;
-            }
+        for (ShardPlacement shard : ShardPlacementCodec.decode(blob, placement).values()) {
+            DriveId id = shard.drive();
             DriveTopology.Member drive = readable.get(id);
             if (drive == null) {
                 neededDrives.add(id);
                 absent += lost.contains(id) ? 0 : 1;
-            } else if (damagedShards.contains(shard)) {
+            } else if (damagedShards.contains(shard.shard().value())) {
                 damaged++;
             } else {
                 intact.add(drive);

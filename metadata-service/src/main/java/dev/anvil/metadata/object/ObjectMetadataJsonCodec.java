@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON format of attributes, tags and checksums in the database. Names may be added but never changed, because
- * stored data contains them.
+ * The format of attributes and tags in the database, which is JSON, and that of checksums. Names may be added but never
+ * changed, because stored data contains them.
  */
 public final class ObjectMetadataJsonCodec {
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -74,59 +74,43 @@ public final class ObjectMetadataJsonCodec {
 
     /** Returns null if there are no tags. */
     public static @Nullable String ofTags(List<Tag> tags) {
-        return array(tags.isEmpty(), array -> {
-            for (Tag tag : tags) {
-                array.addObject().put("key", tag.key()).put("value", tag.value());
-            }
-        });
+        ArrayNode array = JSON.createArrayNode();
+        tags.forEach(tag -> array.addObject().put("key", tag.key()).put("value", tag.value()));
+        return tags.isEmpty() ? null : array.toString();
     }
 
     public static List<Tag> tags(@Nullable String json) {
         List<Tag> tags = new ArrayList<>();
-        elements(json, node -> tags.add(new Tag(text(node, "key"), text(node, "value"))));
+        if (json != null) {
+            JSON.readTree(json).forEach(node -> tags.add(new Tag(text(node, "key"), text(node, "value"))));
+        }
         return tags;
     }
 
-    /** Returns null if there are no checksums. */
+    /** Returns {@code ALGORITHM:BASE64[-PARTS],...}, or null if there are no checksums. */
     public static @Nullable String ofChecksums(DigestCipher digests, List<StoredChecksum> checksums) {
-        return array(checksums.isEmpty(), array -> {
-            for (StoredChecksum stored : checksums) {
-                ObjectNode node = array.addObject()
-                        .put("algorithm", stored.checksum().algorithm().name())
-                        .put("value", Base64.getEncoder().encodeToString(digests.encrypt(stored.checksum())));
-                if (stored.composite()) {
-                    node.put("parts", stored.parts());
-                }
-            }
-        });
+        StringJoiner text = new StringJoiner(",");
+        for (StoredChecksum stored : checksums) {
+            String value = Base64.getEncoder().encodeToString(digests.encrypt(stored.checksum()));
+            text.add(stored.checksum().algorithm().name() + ":" + value
+                    + (stored.composite() ? "-" + stored.parts() : ""));
+        }
+        return checksums.isEmpty() ? null : text.toString();
     }
 
-    public static List<StoredChecksum> checksums(DigestCipher digests, @Nullable String json) {
+    public static List<StoredChecksum> checksums(DigestCipher digests, @Nullable String text) {
+        if (text == null) {
+            return List.of();
+        }
         List<StoredChecksum> checksums = new ArrayList<>();
-        elements(
-                json,
-                node -> checksums.add(new StoredChecksum(
-                        digests.decrypt(
-                                Checksum.Algorithm.valueOf(text(node, "algorithm")),
-                                Base64.getDecoder().decode(text(node, "value"))),
-                        node.has("parts"),
-                        node.path("parts").asInt(0))));
+        for (String stored : text.split(",", -1)) {
+            String[] fields = stored.replace('-', ':').split(":", -1);
+            Checksum checksum = digests.decrypt(
+                    Checksum.Algorithm.valueOf(fields[0]), Base64.getDecoder().decode(fields[1]));
+            boolean composite = fields.length > 2;
+            checksums.add(new StoredChecksum(checksum, composite, composite ? Integer.parseInt(fields[2]) : 0));
+        }
         return checksums;
-    }
-
-    private static @Nullable String array(boolean empty, Consumer<ArrayNode> content) {
-        if (empty) {
-            return null;
-        }
-        ArrayNode array = JSON.createArrayNode();
-        content.accept(array);
-        return array.toString();
-    }
-
-    private static void elements(@Nullable String json, Consumer<JsonNode> consumer) {
-        if (json != null) {
-            JSON.readTree(json).forEach(consumer);
-        }
     }
 
     private static String text(JsonNode node, String name) {

@@ -72,7 +72,7 @@ class ListingSpeedIT {
         fill(catalogue, bucket, key, keys);
         catalogue.jdbc.sql("""
                         update object_version
-                        set checksums = '[{"algorithm": "CRC32", "value": "AAAAAAAAAAAAAAAAAAAAAA=="}]'
+                        set checksums = 'CRC32:AAAAAAAAAAAAAAAAAAAAAA=='
                         where bucket_id = ?""").param(bucket.value()).update();
         catalogue.jdbc.sql("vacuum analyze object_version").update();
         ListQuery query = new ListQuery(bucket, "", delimiter, "", PAGE);

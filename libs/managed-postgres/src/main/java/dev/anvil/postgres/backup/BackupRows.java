@@ -174,10 +174,8 @@ final class BackupRows implements AutoCloseable {
                 .getFirst();
         session.update("update backup set drives = ?::uuid[], spare_shards = ? where name = ?", values);
         String damagedDrives = snapshot.text("""
-                select coalesce(array_agg(distinct encode(substr(placement, at + 1, 16), 'hex')::uuid), '{}')
-                from blob, generate_series(0, length(placement) - 32, 32) as at
-                where refs > 0 and damaged_shards is not null
-                    and encode(substr(placement, at + 17, 16), 'hex')::uuid = any (damaged_shards)""");
+                select coalesce(array_agg(distinct drive_id), '{}') from blob, slots_of(blob_id, placement)
+                where refs > 0 and damaged_shards is not null and shard_id = any (damaged_shards)""");
         session.update(
                 "update backup set repaired_drives = repaired_drives || ?::uuid[] where name = ?",
                 damagedDrives,
