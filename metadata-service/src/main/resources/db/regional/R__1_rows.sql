@@ -65,7 +65,7 @@ begin
     insert into object_version select * from unnest(p_rows)
     on conflict (bucket_id, key) where latest do update set
         version_id = excluded.version_id, commit_id = excluded.commit_id, origin = excluded.origin,
-        ordinal = excluded.ordinal, modified = excluded.modified, since = excluded.since,
+        ordinal = excluded.ordinal, modified = excluded.modified, since = excluded.since, skew = excluded.skew,
         author = excluded.author, removed_by = excluded.removed_by, by_form = excluded.by_form,
         delete_marker = excluded.delete_marker, copied = excluded.copied,
         blob_id = excluded.blob_id, part_count = excluded.part_count, size = excluded.size, etag = excluded.etag,
@@ -75,6 +75,45 @@ begin
         retention_mode = excluded.retention_mode, retain_until = excluded.retain_until,
         retention_changed = excluded.retention_changed;
 end $$;
+
+-- The ordinals of versions contain a time (ordinal_of), so their index also finds the versions of a period. The rows
+-- for which that time is not `since`, such as late replicas, record their skew (docs/adr/0074-large-catalogues.md).
+create or replace function set_skew() returns trigger language plpgsql as $$
+begin
+    new.skew := nullif(trunc((new.ordinal >> 20) / 1000::float8 - date_part('epoch', new.since)), 0);
+    return new;
+end $$;
+
+create or replace trigger set_skew before insert or update on object_version
+for each row when (not new.latest) execute function set_skew();
+
+-- The ordinal of some seconds after a time, or the nearest one that exists.
+create or replace function ordinal_at(p_time timestamptz, p_seconds float8) returns bigint language sql stable as $$
+    select (least(greatest(1000 * (date_part('epoch', p_time) + p_seconds), -(2 ^ 43)), 2 ^ 43 - 1)::bigint << 20)
+        + 1048575
+$$;
+
+-- The noncurrent versions of a key with `since` in (p_after, p_until], the highest ordinal first. It leaves out those
+-- of late_versions. The planner inlines both functions, so they read only as far as their callers do.
+create or replace function older_versions(p_bucket uuid, p_key text, p_after timestamptz, p_until timestamptz)
+returns setof object_version language sql stable as $$
+    select * from object_version
+    where bucket_id = p_bucket and key = p_key and not latest and since > p_after and since <= p_until
+        and ordinal >= ordinal_at(p_after, -1.1) and ordinal <= ordinal_at(p_until, 1.1 + coalesce((
+            select skew from object_version where bucket_id = p_bucket and key = p_key and not latest and skew > 0
+            order by skew desc limit 1), 0))
+    order by ordinal desc
+$$;
+
+-- The noncurrent versions whose ordinals are from before a period, but which arrived or were changed in it.
+create or replace function late_versions(p_bucket uuid, p_key text, p_after timestamptz, p_until timestamptz)
+returns setof object_version language sql stable as $$
+    select * from (
+        select * from object_version
+        where p_after > '-infinity' and bucket_id = p_bucket and key = p_key and not latest and skew < 0
+        order by skew offset 0) as skewed
+    where since > p_after and since <= p_until and ordinal < ordinal_at(p_after, -1.1)
+$$;
 
 -- No object has changed since this time. Work that only follows such changes can rest, and let the disks sleep.
 create or replace function last_change_of_objects() returns timestamptz language sql stable

@@ -357,7 +357,7 @@ begin
     for i in 1 .. cardinality(keys) loop
         -- A key that was written and deleted is as before, but an undo must keep that deletion too.
         continue when is_same_state(before[i], after[i]) and not (c.kind = 'UNDO' and exists (
-            select from bucket b, edits_of(b, keys[i], c.cut, null) e
+            select from bucket b, edits_of(b, keys[i], c.cut, 'infinity', null) e
             where b.bucket_id = c.bucket_id and e.kind = 'WRITTEN'));
         if c.kind = 'MERGE' then
             c.conflicts := (c.conflicts || keys[i])[:reported_conflicts()];
@@ -637,7 +637,7 @@ begin
         with gone as (
             delete from object_version o where o.bucket_id = p_bucket and o.latest and o.key = any (p_keys)
             returning o::object_version as version, o.key, o.size,
-                last_held > '-infinity' and coalesce(o.since, o.modified) <= last_held as held
+                last_held > '-infinity' and o.since <= last_held as held
         ), kept as (
             insert into object_history (bucket_id, since, until, held_at, key, version)
             select p_bucket, (version).since, p_until,

@@ -185,7 +185,7 @@ begin
         end if;
         former := in_base[i];
         if c.kind = 'UNDO' then
-            run := last_run(c, source_bucket, key, wanted);
+            run := last_run(c, source_bucket, key, wanted, present, p_limit);
             effort_left := effort_left - run.effort;
             wanted := run.before;
             former := run.after;
@@ -243,6 +243,6 @@ begin
     return query
     select d.key, d.kind, d.size, d.conflict, d.encryption_refused, d.grants_removed, edit.author, edit.at
     from differences_of(c, p_limit) d left join lateral (
-        select e.author, e.at from edits_of(b, d.key, '-infinity', searched_edits) e
+        select e.author, e.at from edits_of(b, d.key, '-infinity', 'infinity', searched_edits) e
         where c.kind in ('UNDO', 'UNDELETE') and not e.noncurrent limit 1) as edit on true;
 end $$;

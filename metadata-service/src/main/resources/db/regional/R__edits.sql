@@ -1,9 +1,9 @@
 -- Which authors did what. An edit is what one request, or one change, did to one key. Edits are not stored: they follow
 -- from the times at which rows arrived and left (docs/adr/0052-authors-and-undo.md).
 
--- The last p_limit edits (null: all) of a key after p_after, the newest first. Kinds are named as in the message Edit.
--- `modified` is that of the row that arrived, if one did. `noncurrent` edits concern only an older version.
-create or replace function edits_of(b bucket, p_key text, p_after timestamptz, p_limit integer)
+-- The last p_limit edits (null: all) of a key in (p_after, p_until], the newest first. Kinds are named as in the
+-- message Edit. `modified` is that of the row that arrived, if any. `noncurrent` edits concern only an older version.
+create or replace function edits_of(b bucket, p_key text, p_after timestamptz, p_until timestamptz, p_limit integer)
 returns table (
     at timestamptz, author text, kind text, version_id uuid, size bigint, modified timestamptz, noncurrent boolean)
 language plpgsql stable as $$
@@ -16,17 +16,23 @@ begin
         select b.published, null, o::object_version from object_version o
         where b.published is not null and o.bucket_id = b.change_id and o.key = p_key and o.latest
         union all
-        (select o.since, null, o::object_version from object_version o
-        where b.versioning <> versioning_off() and o.bucket_id = b.bucket_id and o.key = p_key and not o.latest
-            and o.since > p_after
-        order by o.ordinal desc limit p_limit)
+        (select o.since, null, o from older_versions(b.bucket_id, p_key, p_after, p_until) o
+        where b.versioning <> versioning_off() limit p_limit)
+        union all
+        select o.since, null, o from late_versions(b.bucket_id, p_key, p_after, p_until) o
+        where b.versioning <> versioning_off()
         union all
         (select h.since, h.until, h.version from object_history h
-        where h.bucket_id = b.bucket_id and h.key = p_key and h.until > p_after order by h.until desc limit p_limit)
+        where h.bucket_id = b.bucket_id and h.key = p_key and h.until > p_after and h.until <= p_until
+        order by h.until desc limit p_limit)
+        union all
+        select h.since, null, h.version from object_history h
+        where p_until < 'infinity' and h.bucket_id = b.bucket_id and h.key = p_key and h.until > p_until
+            and h.since > p_after and h.since <= p_until
     ), arrived as (
         select k.since as at, content_id(k.version) as content, (k.version).author, (k.version).delete_marker,
             (k.version).version_id, (k.version).size, (k.version).modified, (k.version).ordinal
-        from kept k where k.since > p_after
+        from kept k where k.since > p_after and k.since <= p_until
     ), gone as (
         select k.until as at, content_id(k.version) as content, (k.version).removed_by, (k.version).delete_marker,
             (k.version).version_id, (k.version).size, (k.version).latest, (k.version).ordinal
@@ -53,7 +59,7 @@ begin
     return query
     select case when e.at > b.history_from or e.kind = 'UPDATED' then e.at else e.modified end,
         e.author, e.kind, e.version_id, e.size
-    from bucket b, edits_of(b, p_key, '-infinity', p_limit) e
+    from bucket b, edits_of(b, p_key, '-infinity', 'infinity', p_limit) e
     where b.bucket_id = p_bucket and (e.at > b.history_from or e.modified is not null) order by 1 desc;
 end $$;
 
@@ -62,26 +68,82 @@ create or replace function selects_author(c bucket_change, p_author text) return
 language sql immutable parallel safe
 as $$ select c.undo_by is null or is_by(p_author, c.undo_by, split_part(c.author, ':', 1)) $$;
 
--- Whether a key has lost its object at one of these times. Undos do not count, so that the edits of several authors can
--- be undone one after the other.
-create or replace function was_deleted_at(p_bucket uuid, p_key text, p_times timestamptz[]) returns boolean
-language plpgsql stable as $$
+-- Whether other edits than those of an undo have deleted a key again after p_after. Undos do not count, so that the
+-- edits of several authors can be undone one after the other. More than p_limit deletions are not examined.
+create or replace function was_deleted_again(
+    c bucket_change, b bucket, p_key text, p_after timestamptz, p_limit integer
+) returns boolean language plpgsql stable as $$
+declare
+    times timestamptz[] := array(
+        select at from edits_of(b, p_key, p_after, c.cut, null)
+        where kind = 'DELETED' and not noncurrent and not (at <= c.undo_until and selects_author(c, author)));
 begin
-    return exists (
-        select from unnest(p_times) as at
-        where not exists (select from bucket_change where bucket_id = p_bucket and kind = 'UNDO' and published = at)
-            and is_object(version_in(layers_of(p_bucket, at - interval '1 microsecond'), p_key))
-            and not is_object(version_in(layers_of(p_bucket, at), p_key)));
+    return cardinality(times) > p_limit or exists (
+        select from unnest(times) as at
+        where not exists (select from bucket_change where bucket_id = b.bucket_id and kind = 'UNDO' and published = at)
+            and is_object(version_in(layers_of(b.bucket_id, at - interval '1 microsecond'), p_key))
+            and not is_object(version_in(layers_of(b.bucket_id, at), p_key)));
 end $$;
 
--- Whether one of the deletions of noncurrent versions at these times has removed this object.
-create or replace function was_version_deleted_at(p_bucket uuid, p_version object_version, p_times timestamptz[])
+-- Whether another author, except a lifecycle rule, has deleted this object as a noncurrent version after p_after.
+create or replace function was_version_deleted(c bucket_change, b bucket, p_version object_version, p_after timestamptz)
 returns boolean language plpgsql stable as $$
 begin
-    return is_object(p_version) and exists (
-        select from object_history h
-        where h.bucket_id = p_bucket and h.key = p_version.key and h.until = any (p_times)
-            and (h.version).version_id = p_version.version_id and content_id(h.version) = content_id(p_version));
+    return exists (
+        select from (
+            select until from object_history h
+            where h.bucket_id = b.bucket_id and h.key = p_version.key and h.until > p_after
+                and (h.version).version_id = p_version.version_id and content_id(h.version) = content_id(p_version)
+                and not (h.version).latest and (h.version).removed_by <> ':lifecycle:'
+                and not selects_author(c, (h.version).removed_by)
+            order by until desc limit 1) as removal,
+            edits_of(b, p_version.key, until - interval '1 microsecond', until, null) e
+        where e.noncurrent and e.kind = 'DELETED');
+end $$;
+
+-- A time from p_after on, after which a key has roughly p_edits edits until p_until.
+create or replace function start_of_edits(
+    b bucket, p_key text, p_after timestamptz, p_until timestamptz, p_edits integer
+) returns timestamptz language plpgsql stable as $$
+begin
+    return greatest(
+        p_after,
+        (select since from older_versions(b.bucket_id, p_key, p_after, p_until)
+        where b.versioning <> versioning_off() and since < p_until offset p_edits limit 1),
+        (select until from object_history
+        where bucket_id = b.bucket_id and key = p_key and until > p_after and until < p_until
+        order by until desc offset p_edits limit 1),
+        (select since from object_history
+        where b.versioning <> versioning_off() and bucket_id = b.bucket_id and key = p_key and until > p_until
+            and since > p_after and since < p_until
+        order by since desc offset p_edits limit 1));
+end $$;
+
+-- The last time until p_until at which an author whom an undo selects, or without p_selected another one, may have
+-- edited a key; null if there is none. It looks only at authors, which costs a fraction of deriving the edits.
+create or replace function last_edit_by(
+    c bucket_change, p_key text, p_until timestamptz, p_selected boolean, out at timestamptz, out rows_read bigint
+) language plpgsql stable set enable_sort = off set jit = off as $$
+begin
+    select max(greatest(
+            case when selects_author(c, author) = p_selected then arrived end,
+            case when selects_author(c, removed_by) = p_selected and latest then gone end)),
+        coalesce(sum(row_count), 0)
+    into at, rows_read
+    from (
+        select (version).author, (version).removed_by, (version).latest, max(since) as arrived,
+            max(until) filter (where until <= p_until) as gone, count(*) as row_count
+        from object_history where bucket_id = c.bucket_id and key = p_key and until > c.source_at and since <= p_until
+        group by 1, 2, 3
+        union all
+        select author, null, null, max(since), null, count(*)
+        from (
+            select author, since from find_version(c.bucket_id, p_key, null) where since <= p_until
+            union all
+            select author, since from older_versions(c.bucket_id, p_key, c.source_at, p_until)
+            union all
+            select author, since from late_versions(c.bucket_id, p_key, c.source_at, p_until)) as versions
+        group by author) as authors;
 end $$;
 
 -- Finds the last run of edits of a key that an undo selects, and returns the rows of the key before and after it. Both
@@ -92,16 +154,23 @@ end $$;
 -- If the run ends with a deletion, `deleted` is its object, and `deleted_again` tells whether the key was written and
 -- deleted afterwards. It is also true if another author, except a lifecycle rule, has deleted the version that would
 -- return. `effort` estimates the rows read.
+--
+-- The edits are read backwards in growing pages, from p_page on. Between two pages, it skips the edits that can neither
+-- begin nor end the run.
 create or replace function last_run(
-    c bucket_change, b bucket, p_key text, p_first object_version, out before object_version, out after object_version,
-    out deleted object_version, out deleted_again boolean, out effort bigint
+    c bucket_change, b bucket, p_key text, p_first object_version, p_present object_version, p_page integer,
+    out before object_version, out after object_version, out deleted object_version, out deleted_again boolean,
+    out effort bigint
 ) language plpgsql stable as $$
 declare
     comparison_effort constant integer := 25;
     comparisons_left integer := 100;
     in_run boolean := false;
-    later_deletions timestamptz[] := '{}';
-    version_deletions timestamptz[] := '{}';
+    run_start timestamptz := c.source_at;
+    page_start timestamptz;
+    page_end timestamptz := c.cut;
+    edits bigint := 0;
+    skipped bigint;
     edit record;
     former object_version;
     result object_version;
@@ -110,52 +179,56 @@ declare
 begin
     effort := 0;
     deleted_again := false;
-    for edit in
-        select e.at, e.kind, e.at <= c.undo_until and selects_author(c, e.author) as selected,
-            e.at > c.cut or e.noncurrent as ignored, count(*) over () as edits,
-            e.noncurrent and e.kind = 'DELETED' and e.author <> ':lifecycle:' and not selects_author(c, e.author)
-                as other_deleted_version
-        from edits_of(b, p_key, c.source_at, null) e
-    loop
-        effort := greatest(effort, edit.edits);
-        if edit.other_deleted_version then
-            version_deletions := array_append(version_deletions, edit.at);
-        end if;
-        continue when edit.ignored;
-        if not in_run and not edit.selected and edit.kind = 'DELETED' then
-            later_deletions := array_append(later_deletions, edit.at);
-        end if;
-        continue when edit.selected = in_run and not is_object(tagged);
-        effort := effort + comparison_effort + edit.edits;
-        result := version_in(layers_of(b.bucket_id, edit.at), p_key);
-        former := version_in(layers_of(b.bucket_id, edit.at - interval '1 microsecond'), p_key);
-        comparisons_left := comparisons_left - 1;
-        continue when comparisons_left > 0 and is_same_state(former, result);
-        if not in_run then
-            in_run := true;
-            before := p_first;
-            after := result;
-            if not is_object(after) then
-                deleted := former;
-                effort := effort + cardinality(later_deletions) * (comparison_effort + edit.edits);
-                deleted_again := later_deletions <> '{}' and (cardinality(later_deletions) > comparisons_left
-                    or was_deleted_at(b.bucket_id, p_key, later_deletions));
+    <<pages>>
+    while page_end > c.source_at loop
+        page_start := start_of_edits(b, p_key, c.source_at, page_end, p_page);
+        for edit in
+            select e.at, e.noncurrent, e.at <= c.undo_until and selects_author(c, e.author) as selected,
+                count(*) over () as in_page
+            from edits_of(b, p_key, page_start, page_end, null) e
+        loop
+            edits := edits + 1;
+            effort := effort + 1;
+            continue when edit.noncurrent or edit.selected = in_run and not is_object(tagged);
+            effort := effort + comparison_effort + greatest(edits, edit.in_page);
+            result := version_in(layers_of(b.bucket_id, edit.at), p_key);
+            former := version_in(layers_of(b.bucket_id, edit.at - interval '1 microsecond'), p_key);
+            comparisons_left := comparisons_left - 1;
+            continue when comparisons_left > 0 and is_same_state(former, result);
+            if not in_run then
+                in_run := true;
+                before := p_first;
+                after := result;
+                deleted := case when not is_object(after) then former end;
+                -- If the key has an object again, that is a conflict anyway.
+                if edits > 1 and not is_object(after) and not is_object(p_present) then
+                    effort := effort + edits * (comparison_effort + edits);
+                    deleted_again := was_deleted_again(c, b, p_key, edit.at, comparisons_left);
+                end if;
+            elsif comparisons_left <= 0 or not edit.selected and not is_same_but_tags(former, result) then
+                before := result;
+                run_start := edit.at;
+                exit pages;
+            elsif not is_object(tagged) then
+                tagged := result;
+            elsif loses_content(former, result) then
+                tagged := null;
             end if;
-        elsif comparisons_left <= 0 or not edit.selected and not is_same_but_tags(former, result) then
-            before := result;
-            exit;
-        elsif not is_object(tagged) then
-            tagged := result;
-        elsif loses_content(former, result) then
-            tagged := null;
+        end loop;
+        page_end := page_start;
+        p_page := 4 * p_page;
+        if page_end > c.source_at and not is_object(tagged) then
+            select * into page_end, skipped from last_edit_by(c, p_key, least(page_end, c.undo_until), not in_run);
+            edits := edits + skipped;
+            effort := effort + skipped;
         end if;
     end loop;
     if is_object(tagged) then
         before := tagged;
     end if;
-    if version_deletions <> '{}' then
-        deleted_again := deleted_again or was_version_deleted_at(
-            b.bucket_id, case when is_object(before) then before else deleted end, version_deletions);
+    result := case when is_object(before) then before else deleted end;
+    if b.versioning <> versioning_off() and is_object(result) then
+        deleted_again := deleted_again or was_version_deleted(c, b, result, run_start);
     end if;
 end $$;
 

@@ -104,13 +104,10 @@ begin
                 select candidate.version from (
                     select o::object_version as version, o.ordinal, 'infinity'::timestamptz as until
                     from object_version o
-                    where o.bucket_id = l.bucket_id and o.key = asked.key and o.latest
-                        and coalesce(o.since, o.modified) <= l.at
+                    where o.bucket_id = l.bucket_id and o.key = asked.key and o.latest and o.since <= l.at
                     union all
-                    (select o::object_version, o.ordinal, 'infinity' from object_version o
-                    where l.versioned and l.at < 'infinity' and o.bucket_id = l.bucket_id and o.key = asked.key
-                        and not o.latest and coalesce(o.since, o.modified) <= l.at
-                    order by o.ordinal desc limit 1)
+                    (select o, o.ordinal, 'infinity' from older_versions(l.bucket_id, asked.key, '-infinity', l.at) o
+                    where l.versioned and l.at < 'infinity' limit 1)
                     union all
                     -- Without versioning, a key has one row at a time.
                     (select h.version, (h.version).ordinal, h.until from object_history h
@@ -200,7 +197,7 @@ begin
         for page in
             select count(*) as rows, max(key) as last, array_agg(key) filter (where since >= times.changed_from) as keys
             from (
-                select o.key, coalesce(o.since, o.modified) as since from object_version o
+                select o.key, o.since from object_version o
                 where o.bucket_id = times.bucket_id and o.latest and o.key >= p_from and o.key < below
                 order by o.key limit p_limit) as present
             union all

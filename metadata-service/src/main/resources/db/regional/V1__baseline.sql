@@ -158,7 +158,9 @@ create table object_version (
     -- An author is the text ACCOUNT:NAME:ACCESS_KEY, or null if it is unknown.
     author text collate "C",
     -- Only in the history and on the way there: the author that deleted or replaced the row, or changed its settings.
-    removed_by text collate "C"
+    removed_by text collate "C",
+    -- Of a noncurrent version: the whole seconds by which the time in its ordinal is after `since`, or null for none.
+    skew double precision
 ) partition by hash (bucket_id);
 
 do $$
@@ -173,10 +175,11 @@ begin
 end $$;
 
 -- Serves look-ups and listings, and allows one latest version per key. It is the only index that holds an entry for an
--- object in a bucket without versioning; the other two hold older versions only.
+-- object in a bucket without versioning; the others hold older versions only.
 create unique index object_version_latest on object_version (bucket_id, key) where latest;
 create unique index object_version_older on object_version (bucket_id, key, ordinal desc) where not latest;
 create unique index object_version_older_by_id on object_version (bucket_id, key, version_id) where not latest;
+create index object_version_skewed on object_version (bucket_id, key, skew) where not latest and skew is not null;
 
 -- The parts of a multipart object, in order. An empty part has no blob.
 create table version_part (

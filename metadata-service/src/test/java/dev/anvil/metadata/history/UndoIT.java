@@ -19,10 +19,14 @@ import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.VersionId;
+import dev.anvil.testkit.Seed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -249,6 +253,68 @@ class UndoIT {
 
         HISTORY.run(undo(bucket, "2:job", null));
         assertThat(HISTORY.sizes(bucket)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void anUndoDoesNotDependOnThePagesInWhichItReadsEdits(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        Random random = Seed.random();
+        for (int key = 0; key < 12; key++) {
+            editRandomly(bucket, "k" + key, random);
+            for (String by : List.of("job", "alice")) {
+                ChangeRequest request =
+                        ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, null, null), "k" + key, true);
+
+                assertThat(differences(request, 1)).isEqualTo(differences(request, 1_000));
+            }
+        }
+    }
+
+    private static void editRandomly(BucketId bucket, String key, Random random) {
+        List<VersionId> versions = new ArrayList<>();
+        Author author = ALICE;
+        for (int edit = 1; edit <= 20; edit++) {
+            author = random.nextInt(4) > 0 ? author : List.of(ALICE, JOB).get(random.nextInt(2));
+            switch (random.nextInt(HISTORY.find(bucket, key).isPresent() ? 6 : 4)) {
+                case 0 -> HISTORY.delete(bucket, key, null, author);
+                case 4 -> HISTORY.tag(bucket, key, "t" + edit, author);
+                case 5 -> HISTORY.delete(bucket, key, versions.get(random.nextInt(versions.size())), author);
+                default -> {
+                    HISTORY.put(bucket, key, edit, author);
+                    versions.add(CATALOGUE.get(bucket, key).version());
+                }
+            }
+        }
+    }
+
+    private static List<String> differences(ChangeRequest request, int page) {
+        return CATALOGUE
+                .jdbc
+                .sql("select d::text from preview_differences(" + ChangeRequest.SQL + ", '', ?) d where kind <> ''")
+                .params(request.parameters())
+                .param(page)
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+
+    /** Replicas have such ordinals if they arrive late, or if the clock of their site is ahead. */
+    @ParameterizedTest
+    @ValueSource(ints = {-3_600_000, -1_500, -900, 900, 1_900, 3_600_000})
+    void versionsAreFoundWhateverTimeTheirOrdinalsHave(int skewMillis) {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        HISTORY.put(bucket, "k", 1, ALICE);
+        BucketId first = HISTORY.snapshot(bucket, "first");
+        HISTORY.put(bucket, "k", 2, ALICE);
+        HISTORY.put(bucket, "k", 3, JOB);
+        CATALOGUE.database.update(
+                "update object_version set ordinal = ordinal + (?::bigint << 20) where bucket_id = ?",
+                skewMillis,
+                bucket.value());
+
+        assertThat(HISTORY.sizes(first)).containsEntry("k", 1L);
+        HISTORY.run(undo(bucket, "job", first.at()));
+        assertThat(HISTORY.sizes(bucket)).containsEntry("k", 2L);
     }
 
     @Test

@@ -63,7 +63,7 @@ class OrdinaryWritesIT {
         requireClassified(
                 "object_version",
                 // The shortcut uses them as the general path does.
-                "bucket_id key latest ordinal modified since removed_by",
+                "bucket_id key latest ordinal skew modified since removed_by",
                 // They come with a retention_mode, or with the size 0.
                 "retain_until delete_marker",
                 // They move to the history unchanged.
