@@ -152,7 +152,7 @@ public record DataFolder(Path root) {
         return postgres().resolve("restoring");
     }
 
-    /** A data folder with the temporary server that tests a backup. */
+    /** A data folder with the temporary servers from which a backup is read, and in which it is tested. */
     public Path backupTest() {
         return root.resolve("backup-test");
     }

@@ -92,8 +92,6 @@ final class DatabaseWait {
     private static boolean isUnavailable(Exception failure) {
         String state = SqlState.of(failure);
         return UNAVAILABLE_STATES.contains(state)
-                // A migration may lock tables in another order than the services that still run during an upgrade.
-                || state.equals(SqlState.DEADLOCK)
                 || (state.startsWith(CONNECTION_FAILURES) && !state.equals(CONNECTION_REJECTED))
                 || (state.isEmpty() && failure instanceof SQLTransientConnectionException);
     }

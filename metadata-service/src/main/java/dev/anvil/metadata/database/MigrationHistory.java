@@ -83,6 +83,13 @@ record MigrationHistory(Set<Execution> executions) {
                 .map(Execution::checksum);
     }
 
+    boolean hasVersionsAfterBaseline() {
+        return executions.stream()
+                        .filter(execution -> execution.script().startsWith("V"))
+                        .count()
+                > 1;
+    }
+
     boolean isEmpty() {
         return executions.isEmpty();
     }

@@ -3,21 +3,11 @@ package dev.anvil.metadata.database;
 import dev.anvil.model.DataFormat;
 import dev.anvil.runtime.database.SchemaMigrations;
 import dev.anvil.runtime.setting.InvalidSettingException;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.MigrationInfoService;
-import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The global and the regional database schema. Versioned migrations create tables and indexes, repeatable ones define
@@ -27,8 +17,6 @@ public enum Schema implements SchemaMigrations {
     GLOBAL("classpath:db/global"),
     REGIONAL("classpath:db/regional");
 
-    private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
-
     private final String migrations;
 
     Schema(String migrations) {
@@ -36,7 +24,7 @@ public enum Schema implements SchemaMigrations {
     }
 
     /**
-     * Migrates the schema to this release. Replicas that start together are serialized by Flyway's lock. A replica of
+     * Migrates the schema to this release. Replicas that start together are serialized by a lock. A replica of
      * an older release does not touch the schema, because it would replace the newer functions with its own.
      *
      * @throws InvalidSettingException if the database has another baseline, before anything is written to it
@@ -44,12 +32,15 @@ public enum Schema implements SchemaMigrations {
     @Override
     public void migrate(DataSource dataSource) {
         MigrationHistory history = MigrationHistory.read(dataSource);
-        if (history.isEmpty()) {
-            // One transaction is faster, and no request can be waiting for the tables that it locks.
-            applyPending(flyway(dataSource).group(true).load(), dataSource);
-        } else if (!history.equals(currentHistory())) {
-            requireOwnBaseline(history.baseline());
-            upgrade(dataSource);
+        MigrationHistory current = currentHistory();
+        if (history.isEmpty() && !current.hasVersionsAfterBaseline()) {
+            // Later versions may build indexes concurrently, which a transaction does not allow.
+            new Migrator(migrations).create(dataSource);
+        } else if (!history.equals(current)) {
+            if (!history.isEmpty()) {
+                requireOwnBaseline(history.baseline());
+            }
+            new Migrator(migrations).upgrade(dataSource);
         }
     }
 
@@ -69,70 +60,18 @@ public enum Schema implements SchemaMigrations {
         return MigrationHistory.after(migrations);
     }
 
-    private void upgrade(DataSource dataSource) {
-        Flyway flyway = flyway(dataSource).load();
-        MigrationInfoService info = flyway.info();
-        if (isLater(info)) {
-            return;
-        }
-        if (info.pending().length == 0) {
-            // This only validates, so it need not wait for a backup.
-            flyway.migrate();
-            return;
-        }
-        applyPending(flyway, dataSource);
-    }
-
-    private void applyPending(Flyway flyway, DataSource dataSource) {
-        try (Connection connection = dataSource.getConnection();
-                Statement statement = connection.createStatement()) {
-            connection.setAutoCommit(false);
-            awaitBackups(statement);
-            flyway.migrate();
-            connection.commit();
-        } catch (SQLException e) {
-            throw new FlywayException("cannot lock the database for its migration", e);
-        }
-    }
-
-    /** If a migration waited for the lock of a table instead, all requests for that table would wait behind it. */
-    private void awaitBackups(Statement statement) throws SQLException {
-        statement.execute("set local idle_in_transaction_session_timeout = 0");
-        try (ResultSet locked =
-                statement.executeQuery("select where pg_try_advisory_xact_lock(" + MIGRATION_LOCK + ")")) {
-            if (locked.next()) {
-                return;
-            }
-        }
-        LOG.info("The migration of a database waits for a running backup or another migration: {}", this);
-        statement.execute("select pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
-    }
-
     /**
      * Creates the tables as they were in this version, for the rows of a backup. Functions follow with
      * {@link #migrate}, because they need the newest tables. Returns false if this release does not know the version.
      */
     @Override
     public boolean createTables(DataSource dataSource, String version) {
-        FluentConfiguration tables = flyway(dataSource).repeatableSqlMigrationPrefix("none");
+        FluentConfiguration tables = new Migrator(migrations).flyway(dataSource).repeatableSqlMigrationPrefix("none");
         MigrationVersion target = MigrationVersion.fromVersion(version);
         if (Arrays.stream(tables.load().info().all()).noneMatch(known -> target.equals(known.getVersion()))) {
             return false;
         }
         tables.target(target).load().migrate();
         return true;
-    }
-
-    private FluentConfiguration flyway(DataSource dataSource) {
-        return Flyway.configure()
-                .dataSource(dataSource)
-                .locations(migrations)
-                // The scripts have no placeholders, and the search for them is slow.
-                .placeholderReplacement(false);
-    }
-
-    private static boolean isLater(MigrationInfoService schema) {
-        return Arrays.stream(schema.applied())
-                .anyMatch(migration -> migration.getState() == MigrationState.FUTURE_SUCCESS);
     }
 }

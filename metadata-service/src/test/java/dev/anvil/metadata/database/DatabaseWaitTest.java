@@ -18,8 +18,8 @@ class DatabaseWaitTest {
             VARIABLE, PostgresUrl.parse(VARIABLE, "postgres://user:password@host:5432/name"), InstantSource.system());
 
     @Test
-    void migrationIsRepeatedAfterADeadlock() {
-        assertThat(attemptsAfterFailure("40P01")).isEqualTo(2);
+    void migrationIsRepeatedAfterAFailover() {
+        assertThat(attemptsAfterFailure("57P01")).isEqualTo(2);
     }
 
     @Test

@@ -5,11 +5,14 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
+import dev.anvil.postgres.server.LocalServer;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -19,7 +22,7 @@ import java.util.function.Supplier;
  * Creates backups while clients are served, and deletes old ones. The caller holds the lock of the rows.
  *
  * <pre>
- *   row: shards are kept → snapshots → file → test by a restore → row is finished → old backups are deleted
+ *   row: shards are kept → copy → snapshots → file → test by a restore → row is finished → old backups are deleted
  * </pre>
  */
 record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, BackupRows rows, BackupPlace place) {
@@ -66,24 +69,26 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
     private void store(BackupName name, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         BackupFile file = BackupFile.of(environment, place, name);
+        BackupFile.Manifest manifest;
+        boolean servesClients;
         try (PostgresSession global = PostgresSession.open(databases.global());
                 PostgresSession regional = PostgresSession.open(databases.regional())) {
             String keyId = global.text("select key_id from key_check");
             if (!file.encryption().hasKey(keyId)) {
                 throw new CommandFailure(BackupEncryption.KEY + " is not the key of this catalogue (" + keyId + ")");
             }
-            BackupFile.Manifest manifest = new BackupFile.Manifest(
+            manifest = new BackupFile.Manifest(
                     rows.catalogue(),
                     global.number(SIZE) + regional.number(SIZE),
                     SavedNodeFiles.of(environment, databases));
+            // An included server has no location while it runs only for a command.
+            servesClients = global.isTrue("coalesce(current_setting('anvil.location', true), '') <> ''");
+        }
+        rows.begin(name, place.address());
+        try (ScratchPostgres scratch = new ScratchPostgres(environment.folder())) {
+            DatabaseUrls source = servesClients ? copyIfPossible(scratch, manifest, progress) : databases;
             progress.accept("writing " + name + " to " + place.address());
-            rows.begin(name, place.address());
-            // In this order, no task is lost on its way from the outbox to the queue, and a new bucket has its name.
-            DatabaseDump.takeSnapshot(regional);
-            DatabaseDump.takeSnapshot(global);
-            environment.requireNoLaterKey();
-            rows.describe(name, regional);
-            file.write(manifest, global, regional);
+            write(source, file, manifest);
         }
         if (rows.storesFileOf(name)) {
             throw new CommandFailure(
@@ -92,6 +97,40 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
         }
         progress.accept("testing it by a restore");
         rows.finish(name, file.test(environment.folder(), progress));
+    }
+
+    /** Returns the databases to read. A backup that delays vacuum is better than none (ADR 77). */
+    private DatabaseUrls copyIfPossible(
+            ScratchPostgres scratch, BackupFile.Manifest manifest, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
+        Optional<LocalServer> included = LocalServer.of(databases);
+        if (included.isEmpty()) {
+            return databases;
+        }
+        progress.accept("copying the files of the catalogue");
+        try {
+            return scratch.startCopy(included.get(), manifest.databaseBytes());
+        } catch (IOException | SQLException | InvalidSettingException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            progress.accept("the copy has failed, so this backup delays vacuum: " + FailureMessage.of(e));
+            return databases;
+        }
+    }
+
+    private void write(DatabaseUrls source, BackupFile file, BackupFile.Manifest manifest)
+            throws IOException, SQLException, InterruptedException {
+        try (PostgresSession global = PostgresSession.open(source.global());
+                PostgresSession regional = PostgresSession.open(source.regional())) {
+            // In this order, no task is lost on its way from the outbox to the queue, and a new bucket has its name.
+            DatabaseDump.takeSnapshot(regional);
+            DatabaseDump.takeSnapshot(global);
+            environment.requireNoLaterKey();
+            // A copy may have commits that still wait for the standbys. This later commit confirms them too.
+            rows.describe(file.name(), regional);
+            file.write(manifest, global, regional);
+        }
     }
 
     /** The row goes first, so that a place that cannot be reached does not keep shards. */

@@ -1,10 +1,7 @@
 package dev.anvil.postgres.backup;
 
 import dev.anvil.datafolder.DataFolder;
-import dev.anvil.datafolder.InstanceLock;
-import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
-import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseDump;
@@ -17,7 +14,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -92,29 +88,16 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
      * start, it says so, only checks that the file is intact, and returns false.
      */
     boolean test(DataFolder folder, Consumer<String> progress) throws IOException, SQLException, InterruptedException {
-        // The lock of a data folder suits this one too, and keeps a second test away from its server.
-        DataFolder test = new DataFolder(Files.createDirectories(folder.backupTest()));
-        try (InstanceLock _ = InstanceLock.acquire(test)
-                .orElseThrow(() -> new CommandFailure("another backup is being tested in " + test))) {
-            TemporaryPostgres.delete(test.postgres());
-            long needed =
-                    TemporaryPostgres.neededBytes(test.root(), manifest().databaseBytes(), folder.existingDrives());
-            if (Files.getFileStore(test.root()).getUsableSpace() < needed) {
-                requireIntact("the data folder needs " + new HumanReadableBytes(needed) + " of free space", progress);
+        long databaseBytes = manifest().databaseBytes();
+        try (ScratchPostgres server = new ScratchPostgres(folder)) {
+            DatabaseUrls empty;
+            try {
+                empty = server.startEmpty(databaseBytes);
+            } catch (IOException | InvalidSettingException e) {
+                requireIntact(FailureMessage.of(e), progress);
                 return false;
             }
-            try (TemporaryPostgres server = new TemporaryPostgres(test.postgres())) {
-                DatabaseUrls empty;
-                try {
-                    empty = server.start(UUID.randomUUID().toString());
-                } catch (IOException | InvalidSettingException e) {
-                    requireIntact(FailureMessage.of(e), progress);
-                    return false;
-                }
-                restoreInto(empty);
-            } finally {
-                TemporaryPostgres.delete(test.postgres());
-            }
+            restoreInto(empty);
             return true;
         }
     }

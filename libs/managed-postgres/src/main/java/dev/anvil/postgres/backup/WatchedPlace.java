@@ -2,6 +2,7 @@
 package dev.anvil.postgres.backup;
 
 import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.background.BackgroundTask;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,7 +103,9 @@ record WatchedPlace(BackupPlace place, Duration maxStall) implements BackupPlace
                     ABANDONED.put(address(), thread);
                     throw stalled();
                 }
+                BackgroundTask.noteProgress();
             }
+            BackgroundTask.noteProgress();
             return task.get();
         } catch (ExecutionException e) {
             switch (Objects.requireNonNull(e.getCause())) {

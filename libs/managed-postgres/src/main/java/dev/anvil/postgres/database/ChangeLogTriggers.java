@@ -8,14 +8,18 @@ import java.util.Set;
 
 /** Triggers that record each deleted and inserted row of the source during a move. An update is one of each. */
 final class ChangeLogTriggers {
-    /** Removes the changes of all transactions that the current snapshot contains. */
-    static final String DROP_CHANGES = "delete from anvil_change_log.change";
+    /**
+     * Removes the changes of all transactions that the current snapshot contains. The condition is always true, and
+     * selects the index: the table keeps the size that it reached during the copy, and the last steps must be short.
+     */
+    static final String DROP_CHANGES = "delete from anvil_change_log.change where added >= -1";
 
     static final String TAKE_CHANGES = DROP_CHANGES + " returning table_name, added, row_text";
 
     private static final String CREATE = """
             create schema anvil_change_log;
             create table anvil_change_log.change (table_name text not null, added integer not null, row_text text not null);
+            create index on anvil_change_log.change (added);
             create function anvil_change_log.record_change() returns trigger language plpgsql as $$
             begin
                 if tg_op <> 'INSERT' then insert into anvil_change_log.change values (tg_argv[0], -1, old::text); end if;

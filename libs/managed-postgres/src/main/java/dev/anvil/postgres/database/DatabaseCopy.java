@@ -4,6 +4,7 @@ import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.database.SchemaMigrations;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,13 +39,13 @@ final class DatabaseCopy implements AutoCloseable {
     /** Returns the number of rows that were not found. */
     private static final String DELETE_ROWS = SUM_OF_CHANGES + """
             , deleted as (
-                delete from %1$s where ctid = any (array(
+                delete from %1$s where ctid in (
                     select found.ctid from net, lateral (
                         select stored.ctid from %1$s as stored
                         where anvil_move.row_hash(stored.*) = hashtextextended(net.row_text, 0)
                             and (stored.*)::text = net.row_text
                         limit -net.added) as found
-                    where net.added < 0))
+                    where net.added < 0)
                 returning 1)
             select coalesce(-sum(added), 0) - (select count(*) from deleted) from net where added < 0""";
 
@@ -159,6 +160,7 @@ final class DatabaseCopy implements AutoCloseable {
         target.execute("vacuum analyze " + CopiedTable.namesOf(tables));
         // The statistics of a small table are soon out of date.
         target.execute("set enable_seqscan = off");
+        source.execute("set enable_seqscan = off; set enable_bitmapscan = off");
         return rows;
     }
 
@@ -180,13 +182,19 @@ final class DatabaseCopy implements AutoCloseable {
 
     /** Catches up, and compares the checksums of all tables in that snapshot. */
     void verify() throws SQLException {
+        // The snapshot delays vacuum, so the long steps of the target come before and after it.
+        catchUp();
         source.execute("begin isolation level repeatable read");
         catchUp();
+        Map<CopiedTable, String> checksums = new HashMap<>();
         for (CopiedTable table : tables) {
-            String query = CHECKSUM.formatted(table.name());
-            require(source.text(query).equals(target.text(query)), "the copy of " + table.name() + " differs");
+            checksums.put(table, source.text(CHECKSUM.formatted(table.name())));
         }
         source.execute("commit");
+        for (CopiedTable table : tables) {
+            String checksum = target.text(CHECKSUM.formatted(table.name()));
+            require(checksum.equals(checksums.get(table)), "the copy of " + table.name() + " differs");
+        }
     }
 
     long sourceProcessId() throws SQLException {

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,11 +33,15 @@ import org.postgresql.copy.CopyOut;
  * </pre>
  */
 public final class DatabaseDump {
+    private static final Duration LOCK_POLL_INTERVAL = Duration.ofMillis(200);
+
     private DatabaseDump() {}
 
     /** Starts the transaction whose snapshot {@link #write} reads. */
-    public static void takeSnapshot(PostgresSession source) throws SQLException {
-        source.execute("select pg_advisory_lock_shared(" + SchemaMigrations.MIGRATION_LOCK + ")");
+    public static void takeSnapshot(PostgresSession source) throws SQLException, InterruptedException {
+        while (!source.isTrue("pg_try_advisory_lock_shared(" + SchemaMigrations.MIGRATION_LOCK + ")")) {
+            Thread.sleep(LOCK_POLL_INTERVAL);
+        }
         String tables = CopiedTable.namesOf(CopiedTable.allOf(source));
         source.execute("begin isolation level repeatable read read only");
         // A table that a migration rewrites later would look empty in the snapshot.
@@ -47,8 +53,9 @@ public final class DatabaseDump {
     public static void write(PostgresSession source, DataOutputStream out)
             throws SQLException, IOException, InterruptedException {
         out.writeInt(baselineOf(source));
-        out.writeUTF(source.text(
-                "select version from flyway_schema_history where version is not null order by installed_rank desc"));
+        out.writeUTF(source.text("""
+                select version from flyway_schema_history where version is not null and success
+                order by installed_rank desc"""));
         List<CopiedTable> tables = CopiedTable.allOf(source);
         out.writeInt(tables.size());
         for (CopiedTable table : tables) {
@@ -85,6 +92,9 @@ public final class DatabaseDump {
             List<CopiedTable> tables = CopiedTable.allOf(target);
             target.execute("begin");
             List<String> foreignKeys = target.dropForeignKeys();
+            // Building an index sorts, whereas inserting into one that exceeds the memory reads a page for each row.
+            List<String> indexes = target.dropIndexes();
+            List<String> analyses = new ArrayList<>();
             // Migrations insert some rows.
             target.execute("truncate " + CopiedTable.namesOf(tables));
             for (int left = in.readInt(); left > 0; left--) {
@@ -93,11 +103,15 @@ public final class DatabaseDump {
                     throw new CommandFailure("Anvil did not create the table " + table.name()
                             + ", or not with these columns: move it out of the schema public");
                 }
-                loadRows(in, table, target);
+                if (loadRows(in, table, target) > 0) {
+                    analyses.add("analyze " + table.name());
+                }
             }
             for (int left = in.readInt(); left > 0; left--) {
                 target.setSequence(in.readUTF(), in.readLong());
             }
+            target.executeAll(indexes);
+            target.executeAll(analyses);
             target.executeAll(foreignKeys);
             target.execute("commit");
         }
@@ -147,7 +161,7 @@ public final class DatabaseDump {
         return Integer.parseInt(source.text("select checksum from flyway_schema_history where version = '1'"));
     }
 
-    private static void loadRows(DataInputStream in, CopiedTable table, PostgresSession target)
+    private static long loadRows(DataInputStream in, CopiedTable table, PostgresSession target)
             throws SQLException, IOException, InterruptedException {
         CopyIn rows = target.copyIn(table.name() + " (" + table.columns() + ")");
         for (int length = in.readInt(); length > 0; length = in.readInt()) {
@@ -156,9 +170,7 @@ public final class DatabaseDump {
             in.readFully(row);
             rows.writeToCopy(row, 0, length);
         }
-        if (rows.endCopy() > 0) {
-            target.execute("analyze " + table.name());
-        }
+        return rows.endCopy();
     }
 
     /** The driver ignores interrupts, and a large table takes hours. */

@@ -147,6 +147,16 @@ public final class PostgresSession implements AutoCloseable {
         return additions;
     }
 
+    /** Drops the indexes that belong to no constraint, and returns the statements that build them again. */
+    List<String> dropIndexes() throws SQLException {
+        String indexes = """
+                from pg_class where relkind in ('i', 'I') and relnamespace = 'public'::regnamespace
+                    and not relispartition and oid not in (select conindid from pg_constraint) order by oid""";
+        List<String> builds = column("select replace(pg_get_indexdef(oid), ' ON ONLY ', ' ON ') " + indexes);
+        executeAll(column("select 'drop index ' || oid::regclass " + indexes));
+        return builds;
+    }
+
     /** Returns the present values of the sequences that were used, by their names. */
     List<Map.Entry<String, Long>> sequences() throws SQLException {
         return rows("""

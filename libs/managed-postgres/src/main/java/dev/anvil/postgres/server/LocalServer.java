@@ -1,8 +1,11 @@
 package dev.anvil.postgres.server;
 
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.PostgresUrl;
 import java.io.IOException;
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -19,6 +22,20 @@ public record LocalServer(int port, String password) {
     public static LocalServer onFreePort(String password) throws IOException {
         return new LocalServer(
                 PortBinding.bind(new HostPort(EmbeddedPostgres.LOCALHOST, 0)).port(), password);
+    }
+
+    /** Returns empty unless both URLs have the form of those of one included server. */
+    public static Optional<LocalServer> of(DatabaseUrls urls) {
+        return Optional.of(urls)
+                .filter(EmbeddedPostgres::looksIncluded)
+                .map(DatabaseUrls::global)
+                .map(url -> new LocalServer(
+                        URI.create(url).getPort(), PostgresUrl.parse("URL", url).password()))
+                .filter(server -> server.urls().equals(urls));
+    }
+
+    public DatabaseUrls urls() {
+        return EmbeddedPostgres.urls(port, password);
     }
 
     public Connection connect(String database) throws SQLException {

@@ -17,6 +17,8 @@ import dev.anvil.postgres.TestDrives;
 import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
 import dev.anvil.postgres.member.CatalogueTakeover;
+import dev.anvil.postgres.server.EmbeddedPostgres;
+import dev.anvil.postgres.server.StandbySettings;
 import dev.anvil.runtime.database.SchemaMigrations;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -28,6 +30,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,22 +43,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** Backups of a catalogue without services. {@code BackupCommandsIT} runs the commands with whole instances. */
 @RunsIn(Level.CI)
 class BackupIT {
     private static final String KEY = "ab".repeat(32);
     private static final Map<String, String> VARIABLES = Map.of(BackupEncryption.KEY, KEY);
+
+    private static final String LOCATION = """
+            {"host": "here", "folder": "/data", "freeBytes": 1, "wantedStandbys": 0}""";
 
     /** Three copies, on drives whose ids consist of the digit 1, 2 and 3. */
     private static final String ADD_BLOB = """
@@ -67,13 +76,19 @@ class BackupIT {
     @TempDir
     private static Path folder;
 
-    private static TemporaryPostgres server;
+    private static EmbeddedPostgres server;
     private static DatabaseUrls source;
 
     @BeforeAll
     static void start() throws Exception {
-        server = new TemporaryPostgres(folder.resolve("server"));
-        source = server.start("password");
+        // With a location and such a password, it is the included server of a running instance.
+        server = EmbeddedPostgres.start(
+                folder.resolve("server"),
+                "ef".repeat(32),
+                System.getenv(),
+                _ -> {},
+                new StandbySettings("", LOCATION, false, false));
+        source = server.urls();
         Schema.GLOBAL.migrate(PostgresSession.dataSource(source.global()));
         Schema.REGIONAL.migrate(PostgresSession.dataSource(source.regional()));
         execute(
@@ -123,6 +138,7 @@ class BackupIT {
                 "select nextval('outbox_id_seq')",
                 "select catalogue_id from catalogue",
                 "select count(*) from pg_constraint",
+                "select array_agg(indexdef order by indexname) from pg_indexes where schemaname = 'public'",
                 "select count(*) from pg_proc")) {
             assertThat(text(target.regional(), query)).isEqualTo(text(source.regional(), query));
         }
@@ -158,6 +174,29 @@ class BackupIT {
     }
 
     @Test
+    void primaryHasNoSnapshotWhileTheFileIsWritten() throws Exception {
+        HangingPlace place = new HangingPlace("/slow", new Semaphore(0));
+        try (BackupRows rows = BackupRows.open(source);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<?> backup = threads.submit(
+                    () -> BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, _ -> {}));
+            try {
+                await().atMost(Duration.ofMinutes(5)).until(place.answers()::hasQueuedThreads);
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() -> text(source.regional(), """
+                        select exists (select from pg_replication_slots) or exists (
+                            select from pg_stat_activity
+                            where backend_xmin is not null and usename = user and pid <> pg_backend_pid())""").equals("f"));
+            } finally {
+                place.answers().release(2);
+            }
+            assertThatThrownBy(backup::get).as("the place has no file").isInstanceOf(ExecutionException.class);
+        }
+        assertThat(new DataFolder(new DataFolder(folder).backupTest()).postgres())
+                .doesNotExist();
+    }
+
+    @Test
     void shardsThatAreDamagedAlreadyCountAsLost() throws Exception {
         BackupName name = BackupName.create(Instant.EPOCH, new UUID(2, 2));
         try (BackupRows rows = BackupRows.open(source);
@@ -184,9 +223,17 @@ class BackupIT {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 PostgresSession backup = PostgresSession.open(url)) {
             DatabaseDump.takeSnapshot(backup);
-            Future<?> migration = threads.submit(() -> Schema.REGIONAL.migrate(PostgresSession.dataSource(url)));
-            await().atMost(Duration.ofMinutes(2))
-                    .until(() -> backup.isTrue("exists (select from pg_locks where not granted)"));
+            AtomicInteger sessions = new AtomicInteger();
+            DataSource counted = new DelegatingDataSource(PostgresSession.dataSource(url)) {
+                @Override
+                public Connection getConnection() throws SQLException {
+                    sessions.incrementAndGet();
+                    return super.getConnection();
+                }
+            };
+            Future<?> migration = threads.submit(() -> Schema.REGIONAL.migrate(counted));
+            await("a second attempt").atMost(Duration.ofMinutes(2)).until(() -> sessions.get() > 2);
+            assertThat(text(url, "select count(*) from flyway_schema_history")).isEqualTo("1");
 
             execute(url, "begin; lock table blob in row exclusive mode nowait; commit");
 
@@ -204,7 +251,12 @@ class BackupIT {
                             otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
                     .hasMessageContaining("is not the key of this catalogue");
             assertThatThrownBy(() -> BackupCreator.create(
-                            environment(VARIABLES), source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
+                            environment(VARIABLES),
+                            external(),
+                            rows,
+                            () -> BackupPlace.of(missing, VARIABLES),
+                            1,
+                            _ -> {}))
                     .hasMessageContaining("does not exist");
             assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
         }
@@ -218,7 +270,7 @@ class BackupIT {
         try (BackupRows rows = BackupRows.open(source)) {
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatThrownBy(() ->
-                                BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, _ -> {}))
+                                BackupCreator.create(environment(VARIABLES), external(), rows, () -> place, 1, _ -> {}))
                         .hasMessageContaining("no progress");
             }
 
@@ -268,6 +320,7 @@ class BackupIT {
             rows.forget(row.name());
 
             assertThat(row.remarks()).contains("it could not be tested by a restore");
+            assertThat(steps).anyMatch(step -> step.contains("delays vacuum"));
             assertThat(steps.getLast()).contains("cannot be tested", blocked.toString());
             assertThat(backups.resolve(row.name().file())).exists();
         } finally {
@@ -340,6 +393,11 @@ class BackupIT {
 
         assertThat(text(upgraded, "select blob_id from blob where state = blob_live()"))
                 .isEqualTo(blob);
+    }
+
+    /** With these URLs, the source counts as a server of the operator, whose files cannot be copied. */
+    private static DatabaseUrls external() {
+        return new DatabaseUrls(source.global() + "?sslmode=disable", source.regional());
     }
 
     private static DataInputStream dump(String url) throws Exception {

@@ -8,7 +8,10 @@ public interface SchemaMigrations {
     /** A schema with this name marks a database into which a backup has been loaded only in part. */
     String UNFINISHED_RESTORE = "anvil_restore";
 
-    /** The key of an advisory lock that a backup shares while it reads the tables, and that a migration needs. */
+    /**
+     * The key of an advisory lock that a backup shares while it reads the tables, and that a migration needs. Both poll
+     * for it: a waiting statement has a snapshot, and a concurrent build of an index waits for all older snapshots.
+     */
     String MIGRATION_LOCK = "hashtext('anvil_migration')";
 
     /** Migrates the database to this release. */
