@@ -200,9 +200,19 @@ final class AnvilProcess implements StoreProcess {
     /** Takes up the empty folder of a failed drive. Without a disk of its own, that drive must be released first. */
     void addDrive(Path drive) throws IOException, InterruptedException {
         if (separateDrives.isEmpty()) {
-            run(Map.of(), command, "admin", "drives", "replace", drive.toString(), "--data", folder.toString());
+            anvil("admin", "drives", "replace", drive.toString());
         }
-        run(Map.of(), command, "admin", "drives", "add", drive.toString(), "--data", folder.toString());
+        anvil("admin", "drives", "add", drive.toString());
+    }
+
+    void anvil(String... arguments) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(command, "--data=" + folder));
+        line.addAll(1, List.of(arguments));
+        run(Map.of(), line.toArray(String[]::new));
+    }
+
+    String variable(String name) throws IOException {
+        return InstanceEnvFileReader.of(folder, "node.env").getOrDefault(name, "");
     }
 
     /** Returns the sum of all time series of a metric. */

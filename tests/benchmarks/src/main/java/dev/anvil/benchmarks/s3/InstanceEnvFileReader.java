@@ -12,7 +12,11 @@ final class InstanceEnvFileReader {
 
     /** @throws IllegalArgumentException if no instance is running in the folder */
     static Map<String, String> of(Path instance) throws IOException {
-        Path file = instance.resolve("anvil.env");
+        return of(instance, "anvil.env");
+    }
+
+    static Map<String, String> of(Path instance, String name) throws IOException {
+        Path file = instance.resolve(name);
         if (!Files.exists(file)) {
             throw new IllegalArgumentException("no running Anvil in " + instance + " (there is no " + file
                     + "); start one: anvil up --data " + instance);

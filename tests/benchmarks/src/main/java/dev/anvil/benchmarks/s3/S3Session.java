@@ -49,6 +49,11 @@ final class S3Session implements AutoCloseable {
         }
     }
 
+    void enableVersioning() throws IOException {
+        String enabled = "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
+        execute("PUT", "", "versioning=", enabled.getBytes(UTF_8), 200);
+    }
+
     /** Keeps the bucket if it has other objects. */
     void deleteBucket() throws IOException {
         execute("DELETE", "", "", null, 409);
@@ -111,7 +116,12 @@ final class S3Session implements AutoCloseable {
     }
 
     long list(String after) throws IOException {
-        return execute("GET", "", "list-type=2&start-after=" + after, null, 200).bytes();
+        return query("list-type=2&start-after=" + after);
+    }
+
+    /** @param query encoded and sorted as for a signature */
+    long query(String query) throws IOException {
+        return execute("GET", "", query, null, 200).bytes();
     }
 
     void delete(String key) throws IOException {

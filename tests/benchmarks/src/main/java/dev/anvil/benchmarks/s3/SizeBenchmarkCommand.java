@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code anvil bench size}: measures what the age and the number of shards of its drives cost a node. */
+/** {@code anvil bench size}: measures what old and full drives, or a large catalogue, cost a node. */
 @Command(
         name = "size",
         mixinStandardHelpOptions = true,
@@ -29,7 +29,9 @@ import picocli.CommandLine.Spec;
             "Measures the memory, the start and the latency of a node with aged and with full drives.",
             "",
             "Starts Anvil in a temporary folder, ages its drives by five years, and then fills them in three steps with"
-                    + " hollow shards of 256 KiB. Each of these takes up to 150 bytes of the disk."
+                    + " hollow shards of 256 KiB. Each of these takes up to 150 bytes of the disk.",
+            "",
+            "With --objects, it measures large catalogues instead. Each object takes about 1 KB of the disk."
         },
         footer = {"", "Example, with many drives:", "  anvil bench size --drives 36 --shards 1000000"})
 public final class SizeBenchmarkCommand implements Callable<Integer> {
@@ -64,8 +66,36 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
             description = "Start cold, on a model of rotating disks. It needs root, and keeps the drives in memory.")
     private boolean rotating;
 
+    @Option(names = "--objects", description = "Generate catalogues with so many versions, and with a tenth of them.")
+    private @Nullable Integer objects;
+
+    @Option(
+            names = "--fill",
+            paramLabel = "FOLDER",
+            description = "Only generate the objects, in the empty instance that runs there. Discard it afterwards.")
+    private @Nullable Path fill;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+        int fewest = GeneratedCatalogue.MIN_OBJECTS * (fill == null ? 20 : 1);
+        if (objects == null && fill == null) {
+            measureDrives();
+        } else if (objects == null || objects < fewest) {
+            throw new ParameterException(commandLine(), "give --objects with at least " + fewest);
+        } else if (fill != null) {
+            new GeneratedCatalogue(AnvilProcess.running(fill), objects).generate();
+        } else {
+            CatalogueBenchmark benchmark = new CatalogueBenchmark(command, objects, quick, this::printProgress);
+            try {
+                benchmark.run(folder, this::cleanUpAtExit);
+            } finally {
+                commandLine().getOut().append(benchmark.markdown()).flush();
+            }
+        }
+        return 0;
+    }
+
+    private void measureDrives() throws IOException, InterruptedException {
         long most = Objects.requireNonNullElse(shards, quick ? 5_000_000L : 100_000_000L);
         if (most < 100 || drives < 1) {
             throw new ParameterException(commandLine(), "give at least 100 shards and 1 drive");
@@ -104,7 +134,6 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
         } finally {
             commandLine().getOut().append(results.markdown()).flush();
         }
-        return 0;
     }
 
     /** Kills the node after some writes, so that it has to replay them, and returns its successor. */
@@ -142,10 +171,7 @@ public final class SizeBenchmarkCommand implements Callable<Integer> {
             WorkloadRunner client = client(session);
             client.useExistingObjects();
             for (Workload workload : List.of(Workload.get, Workload.put)) {
-                WorkloadResult result = client.run(workload);
-                if (result.failures() > 0) {
-                    throw new IOException("requests have failed: " + result.line());
-                }
+                WorkloadResult result = client.run(workload).requireSuccess();
                 results.add("ms for a " + workload + ", median", column, result.millis(50));
                 results.add("ms for a " + workload + ", 99th percentile", column, result.millis(99));
             }

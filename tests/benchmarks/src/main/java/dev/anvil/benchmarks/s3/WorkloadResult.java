@@ -1,5 +1,6 @@
 package dev.anvil.benchmarks.s3;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -14,6 +15,13 @@ record WorkloadResult(
         long bytes,
         long failures,
         @Nullable String firstFailure) {
+    WorkloadResult requireSuccess() throws IOException {
+        if (failures > 0) {
+            throw new IOException("requests have failed: " + line());
+        }
+        return this;
+    }
+
     double perSecond() {
         return micros.getTotalCount() / seconds;
     }

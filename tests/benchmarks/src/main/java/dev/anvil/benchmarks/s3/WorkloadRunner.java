@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ final class WorkloadRunner {
     private final int runId = new SplittableRandom().nextInt(KEY_BASE);
 
     private boolean keepsExisting;
+    private IntFunction<String> keyNames =
+            number -> "object-" + Integer.toString(KEY_BASE + number).substring(1);
 
     WorkloadRunner(S3Session session, S3BenchmarkCommand.Load load, @Nullable PrintWriter progress) {
         this.session = session;
@@ -82,6 +85,11 @@ final class WorkloadRunner {
     void useExistingObjects() {
         keepsExisting = true;
         nextPut.set(load.keys());
+    }
+
+    void useExistingObjects(IntFunction<String> names) {
+        keyNames = names;
+        useExistingObjects();
     }
 
     void cleanUp() throws IOException, InterruptedException {
@@ -246,8 +254,8 @@ final class WorkloadRunner {
         }
     }
 
-    private static String key(int number) {
-        return "object-" + Integer.toString(KEY_BASE + number).substring(1);
+    private String key(int number) {
+        return keyNames.apply(number);
     }
 
     /** The counters of one workload. */
