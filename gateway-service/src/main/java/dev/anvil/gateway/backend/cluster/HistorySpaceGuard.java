@@ -188,8 +188,7 @@ public final class HistorySpaceGuard {
                 room.view(),
                 NodeState::mayAnswer,
                 drive -> drive.bytesUntilFull() - drive.space().usableBytes());
-        return bytes <= SEGMENT_BYTES
-                && bytes <= Room.forLargeObjects(room.drives(), garbage).objectBytes();
+        return bytes <= SEGMENT_BYTES && bytes <= Room.estimate(room.drives(), garbage);
     }
 
     /** Deletes nothing, because it asks for no bytes. */
@@ -227,8 +226,7 @@ public final class HistorySpaceGuard {
         if (drives.withWritable(ample.keySet()).acceptsBlobs()) {
             return new Forecast(view, drives, MAX_BYTES, MAX_BYTES, 0);
         }
-        ToLongFunction<Map<DriveId, Long>> room =
-                free -> Room.forLargeObjects(drives, free).objectBytes();
+        ToLongFunction<Map<DriveId, Long>> room = free -> Room.estimate(drives, free);
         return new Forecast(
                 view,
                 drives,

@@ -36,6 +36,8 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
     /** The drives that one round draws. Few drives get the larger sample of blobs, because each of them matters. */
     private static final int DRAWS = 24_000;
 
+    private static final int DRAWS_OF_ESTIMATE = 400;
+
     /** Each round fills this part of the drives, so that the rounds grow with the logarithm of their number. */
     private static final int FILLED_DIVISOR = 8;
 
@@ -62,26 +64,31 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         return free;
     }
 
-    static Room forLargeObjects(PlacementView placement, Map<DriveId, Long> free) {
-        return forLargeObjects(placement, free, Set.of());
+    /** Returns the room for large objects from a small sample, because uploads wait for it after each new view. */
+    static long estimate(PlacementView placement, Map<DriveId, Long> free) {
+        return fill(
+                        placement,
+                        new HashMap<>(free),
+                        view -> sample(view, DRAWS_OF_ESTIMATE, Set.of(), UnaryOperator.identity()))
+                .objectBytes();
     }
 
     /** @param slow the drives that writes avoid, which may cost space */
     static Room forLargeObjects(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow) {
-        return fill(placement, new HashMap<>(free), slow, UnaryOperator.identity());
+        return fill(placement, new HashMap<>(free), view -> sample(view, DRAWS, slow, UnaryOperator.identity()));
     }
 
     static Room forSmallObjects(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow) {
-        return fill(placement, new HashMap<>(free), slow, WritePlan::asCopies);
+        return fill(placement, new HashMap<>(free), view -> sample(view, DRAWS, slow, WritePlan::asCopies));
     }
 
     private static Room fill(
-            PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
+            PlacementView placement, Map<DriveId, Long> free, Function<PlacementView, List<WritePlan>> sampler) {
         double objectBytes = 0;
         double protectedBytes = 0;
         PlacementView view = placement.withWritable(free.keySet());
         while (view.acceptsBlobs()) {
-            List<WritePlan> sample = sample(view, slow, layout);
+            List<WritePlan> sample = sampler.apply(view);
             int data = sample.getFirst().scheme().data();
             int shards = sample.getFirst().drives().size();
             double added = fillNextDrives(sample, free) * data / shards;
@@ -96,7 +103,8 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         return new Room(Math.round(objectBytes), Math.round(protectedBytes), unusable);
     }
 
-    private static List<WritePlan> sample(PlacementView view, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
+    private static List<WritePlan> sample(
+            PlacementView view, int draws, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
         RedundancyScheme scheme = view.schemeForWriting().orElseThrow();
         LongFunction<List<DriveId>> candidates =
                 number -> view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number)));
@@ -106,7 +114,7 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
                 drives -> layout.apply(WritePlan.of(scheme, drives, nodeOf).avoiding(slow::contains, drives, nodeOf));
         List<DriveId> first = candidates.apply(0);
         boolean usesAllDrives = plan.apply(first).drives().size() == first.size();
-        return LongStream.range(0, usesAllDrives ? 1 : DRAWS / first.size())
+        return LongStream.range(0, usesAllDrives ? 1 : Math.ceilDiv(draws, first.size()))
                 .mapToObj(candidates)
                 .map(plan)
                 .toList();

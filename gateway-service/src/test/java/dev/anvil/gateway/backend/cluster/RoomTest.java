@@ -63,6 +63,8 @@ class RoomTest {
 
         long promised = Room.forLargeObjects(view, free, slow).objectBytes();
 
+        assertThat(Room.estimate(view, free))
+                .isCloseTo(Room.forLargeObjects(view, free, Set.of()).objectBytes(), withinPercentage(10));
         assertThat(promised).isCloseTo(fill(view, free, slow), withinPercentage(3));
     }
 
