@@ -318,11 +318,11 @@ class Folder extends HTMLElement {
     let since;
     try {
       since = !versioned && undoable && await catalogueTime(this.dataset.bucket);
-      for (let remaining = keys; remaining.length;) {
-        const answer = await call('POST', `/buckets/${this.dataset.bucket}/delete`, {keys: remaining});
+      for (let next = {keys}; next.keys.length;) {
+        const answer = await call('POST', `/buckets/${this.dataset.bucket}/delete`, next);
         deleted.push(...answer.deleted);
         problems.push(...answer.problems);
-        remaining = answer.remaining;
+        next = {keys: answer.remaining, token: answer.token};
       }
     } catch (failure) {
       problems.push(failure.message);

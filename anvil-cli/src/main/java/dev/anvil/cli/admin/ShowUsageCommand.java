@@ -7,6 +7,7 @@ import dev.anvil.admin.v1.GetTenantUsageRequest;
 import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.Usage;
+import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
@@ -84,8 +85,14 @@ final class ShowUsageCommand implements Callable<Integer> {
         if (tenant != null) {
             var request = GetTenantRequest.newBuilder().setName(tenant);
             Line total = line(server, server.tenants().getTenant(request.build()), "(all, with deleted buckets)");
-            Stream<Line> buckets = Listings.buckets(server, tenant, "").stream().map(each -> line(server, each));
-            return Stream.concat(buckets, Stream.of(total)).toList();
+            try (StatusLine status = new StatusLine()) {
+                Stream<Line> buckets = Listings.buckets(server, tenant, "").stream()
+                        .map(each -> {
+                            status.show("reading the usage of " + each.getName());
+                            return line(server, each);
+                        });
+                return Stream.concat(buckets, Stream.of(total)).toList();
+            }
         }
         return Listings.tenants(server).stream()
                 .map(each -> line(server, each, each.getName()))

@@ -14,6 +14,7 @@ import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
@@ -28,8 +29,10 @@ final class DifferenceListMixin {
 
     DifferencePages.Summary summarize(DifferencePages pages) {
         try (StatusLine status = new StatusLine()) {
+            AtomicInteger page = new AtomicInteger(1);
             return pages.summarize(Math.max(0, limit), found -> {
-                status.show("comparing: " + HumanReadableText.count(found, "difference"));
+                status.show("comparing page " + page.incrementAndGet() + ": "
+                        + HumanReadableText.count(found, "difference"));
                 return true;
             });
         }

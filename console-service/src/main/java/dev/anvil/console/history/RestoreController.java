@@ -18,6 +18,7 @@ import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
 import io.grpc.StatusRuntimeException;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,7 @@ final class RestoreController {
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam PointInTime at,
             ConsoleSession session,
+            HttpServletRequest request,
             Model model) {
         HistoryServiceBlockingStub history = gateway.history(session);
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
@@ -85,7 +87,8 @@ final class RestoreController {
                 ChangeRunner.preview(
                         PlannedChange.restore(
                                 history, objects.restoreTo(at.toString()).build()),
-                        MAX_LISTED));
+                        MAX_LISTED,
+                        request));
         return "history/restore :: preview";
     }
 

@@ -10,6 +10,7 @@ import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -44,17 +45,18 @@ final class UndoController {
             @RequestParam(required = false) @Nullable PointInTime until,
             @RequestParam(defaultValue = "false") boolean keepNew,
             ConsoleSession session,
+            HttpServletRequest request,
             Model model) {
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
         DifferencePages.Summary summary =
-                ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED);
+                ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED, request);
         model.addAttribute("summary", summary);
         // An upload and its deletion cancel each other out, unless new files are kept.
         model.addAttribute(
                 "deletedUploads",
-                keepNew || (summary.added() > 0 && !summary.complete())
+                keepNew || ChangeRunner.continuesPreview(request) || (summary.added() > 0 && !summary.complete())
                         ? 0
-                        : ChangeRunner.preview(plan(session, objects, by, since, until, true), 0)
+                        : ChangeRunner.preview(plan(session, objects, by, since, until, true), 0, request)
                                         .added()
                                 - summary.added());
         Instant earliest = MessageTimes.instant(gateway.history(session)

@@ -6,6 +6,7 @@ import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -13,6 +14,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
@@ -32,8 +35,11 @@ final class BulkActionController {
         this.s3 = s3;
     }
 
-    /** @param keys keys of objects, and prefixes of folders, see {@link Folder#isPrefix} */
-    record Selection(List<String> keys) {
+    /**
+     * @param keys keys of objects, and prefixes of folders, see {@link Folder#isPrefix}
+     * @param token continues the listing of the first folder
+     */
+    record Selection(List<String> keys, @Nullable String token) {
         Selection {
             keys = List.copyOf(keys);
         }
@@ -42,8 +48,12 @@ final class BulkActionController {
     /** A deleted object, with the version of its delete marker if the bucket has versions. */
     record Deleted(String key, String marker) {}
 
-    /** @param remaining what the next request must contain */
-    record Deletion(List<Deleted> deleted, List<String> problems, List<String> remaining) {}
+    /** @param remaining what the next request must contain, together with the token */
+    record Deletion(
+            List<Deleted> deleted,
+            List<String> problems,
+            List<String> remaining,
+            @Nullable String token) {}
 
     record Restoration(List<Deleted> deleted) {
         Restoration {
@@ -78,26 +88,34 @@ final class BulkActionController {
     @PostMapping("/buckets/{bucket}/delete")
     @ReservesMemory(mebibytes = 8)
     Deletion delete(@PathVariable String bucket, @RequestBody Selection selection, ConsoleSession session) {
-        S3Client client = s3.as(session);
+        return delete(s3.as(session), bucket, selection);
+    }
+
+    static Deletion delete(S3Client client, String bucket, Selection selection) {
         List<String> keys = new ArrayList<>();
-        List<String> remaining = new ArrayList<>();
-        for (String selected : selection.keys()) {
-            if (keys.size() >= PAGE_SIZE) {
-                remaining.add(selected);
-            } else if (Folder.isPrefix(selected)) {
-                List<S3Object> found = client.listObjectsV2(request ->
-                                request.bucket(bucket).prefix(selected).maxKeys(PAGE_SIZE - keys.size()))
-                        .contents();
-                found.forEach(object -> keys.add(object.key()));
-                if (!found.isEmpty()) {
-                    remaining.add(selected);
+        List<String> remaining = new ArrayList<>(selection.keys());
+        String token = selection.token();
+        while (!remaining.isEmpty() && keys.size() < PAGE_SIZE) {
+            if (Folder.isPrefix(remaining.getFirst())) {
+                ListObjectsV2Response page = client.listObjectsV2(ListObjectsV2Request.builder()
+                        .bucket(bucket)
+                        .prefix(remaining.getFirst())
+                        .continuationToken(token)
+                        .maxKeys(PAGE_SIZE - keys.size())
+                        .build());
+                page.contents().forEach(object -> keys.add(object.key()));
+                // A page among delete markers can be empty although objects follow.
+                token = page.nextContinuationToken();
+                if (token != null) {
+                    break;
                 }
             } else {
-                keys.add(selected);
+                keys.add(remaining.getFirst());
             }
+            remaining.removeFirst();
         }
         if (keys.isEmpty()) {
-            return new Deletion(List.of(), List.of(), List.of());
+            return new Deletion(List.of(), List.of(), remaining, token);
         }
         DeleteObjectsResponse response = ObjectDeleter.delete(
                 client,
@@ -113,8 +131,9 @@ final class BulkActionController {
                                 Boolean.TRUE.equals(object.deleteMarker()) ? object.deleteMarkerVersionId() : ""))
                         .toList(),
                 problems,
-                // Objects that cannot be deleted would be found again.
-                problems.isEmpty() ? remaining : List.of());
+                // The remaining objects would probably be refused too.
+                problems.isEmpty() ? remaining : List.of(),
+                token);
     }
 
     /** Deletes the delete markers, so that the objects appear again. */
@@ -137,7 +156,7 @@ final class BulkActionController {
                                 .versionId(object.marker())
                                 .build())
                         .toList());
-        return new Deletion(List.of(), problems(response), List.of());
+        return new Deletion(List.of(), problems(response), List.of(), null);
     }
 
     private static List<String> problems(DeleteObjectsResponse response) {
@@ -180,14 +199,15 @@ final class BulkActionController {
         return new Transferred(copied, remaining, after, "");
     }
 
-    private static List<String> keys(S3Client client, String bucket, String prefix, String after, int limit) {
+    static List<String> keys(S3Client client, String bucket, String prefix, String after, int limit) {
         return client
-                .listObjectsV2(request -> request.bucket(bucket)
+                .listObjectsV2Paginator(request -> request.bucket(bucket)
                         .prefix(prefix)
                         .startAfter(after.isEmpty() ? null : after)
                         .maxKeys(limit))
                 .contents()
                 .stream()
+                .limit(limit)
                 .map(S3Object::key)
                 .toList();
     }

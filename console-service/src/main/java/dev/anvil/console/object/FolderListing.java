@@ -5,6 +5,7 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
 import dev.anvil.console.history.ChangeRunner;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,10 @@ public record FolderListing(
         this(entries, next, incomplete, null);
     }
 
+    public boolean isFull() {
+        return entries.size() >= MAX_SORTED;
+    }
+
     /** @param after {@link #next} of the part before, or empty */
     static FolderListing of(FolderQuery query, String after, S3Client client) {
         FolderListing listed = query.deleted() ? deleted(query, after, client) : existing(query, after, client);
@@ -47,12 +52,14 @@ public record FolderListing(
     }
 
     /** Lists the first files in a folder and below it that an undeletion would bring back. */
-    static FolderListing deletedInHistory(FolderQuery query, HistoryServiceBlockingStub history) {
+    static FolderListing deletedInHistory(
+            FolderQuery query, HistoryServiceBlockingStub history, HttpServletRequest request) {
         Folder folder = query.folder();
         DifferencePages.Summary deleted = ChangeRunner.preview(
                 PlannedChange.undelete(
                         history, new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
-                MAX_SORTED);
+                MAX_SORTED,
+                request);
         return new FolderListing(
                 deleted.differences().stream()
                         .filter(object -> !object.getKey().endsWith("/"))
@@ -81,24 +88,19 @@ public record FolderListing(
     /** Lists the delete markers that hide all versions of their key. A part may be empty although others follow. */
     private static FolderListing deleted(FolderQuery query, String after, S3Client client) {
         Folder folder = query.folder();
-        int slash = after.indexOf('/');
         ListObjectVersionsResponse page = client.listObjectVersions(request -> request.bucket(folder.bucket())
                 .prefix(folder.prefix() + query.filter())
                 .delimiter("/")
                 .maxKeys(MAX_SORTED)
-                .versionIdMarker(slash <= 0 ? null : after.substring(0, slash))
-                .keyMarker(slash < 0 ? null : after.substring(slash + 1)));
+                // Without a version marker, the listing skips the older versions of that key.
+                .keyMarker(after.isEmpty() ? null : after));
         Stream<ListingEntry> folders = page.commonPrefixes().stream().map(ListingEntry::of);
         Stream<ListingEntry> files = page.deleteMarkers().stream()
                 .filter(marker -> marker.isLatest() && !marker.key().equals(folder.prefix()))
                 .map(ListingEntry::of);
         return new FolderListing(
                 Stream.concat(folders, files).toList(),
-                Boolean.TRUE.equals(page.isTruncated())
-                        ? (page.nextVersionIdMarker() == null ? "" : page.nextVersionIdMarker())
-                                + "/"
-                                + page.nextKeyMarker()
-                        : null,
+                Boolean.TRUE.equals(page.isTruncated()) ? page.nextKeyMarker() : null,
                 false);
     }
 }

@@ -212,7 +212,7 @@ final class FolderListingController {
         model.addAttribute(
                 "listing",
                 fromHistory && !query.isSearch()
-                        ? FolderListing.deletedInHistory(query, gateway.history(session))
+                        ? FolderListing.deletedInHistory(query, gateway.history(session), request)
                         : listOrOfferUploads(query, after, session, model));
         model.addAttribute(
                 "laterChanges",

@@ -13,9 +13,14 @@ import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.CopyObjectResponse;
 import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectRequest;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 class BulkActionControllerTest {
     private static final BulkActionController.Transfer MOVE = new BulkActionController.Transfer(
@@ -48,6 +53,26 @@ class BulkActionControllerTest {
             return DeleteObjectResponse.builder().build();
         }
 
+        /** The first two pages of every folder have only delete markers. */
+        @Override
+        public ListObjectsV2Response listObjectsV2(ListObjectsV2Request request) {
+            int page = request.continuationToken() == null ? 0 : Integer.parseInt(request.continuationToken());
+            ListObjectsV2Response.Builder response = ListObjectsV2Response.builder();
+            return page < 2
+                    ? response.nextContinuationToken(Integer.toString(page + 1)).build()
+                    : response.contents(objects.keySet().stream()
+                                    .filter(key -> key.startsWith(request.prefix()))
+                                    .map(key -> S3Object.builder().key(key).build())
+                                    .toList())
+                            .build();
+        }
+
+        @Override
+        public DeleteObjectsResponse deleteObjects(DeleteObjectsRequest request) {
+            request.delete().objects().forEach(object -> objects.remove(object.key()));
+            return DeleteObjectsResponse.builder().build();
+        }
+
         @Override
         public String serviceName() {
             return "s3";
@@ -56,6 +81,24 @@ class BulkActionControllerTest {
         @Override
         public void close() {}
     };
+
+    @Test
+    void aDeletionContinuesPastDeleteMarkers() {
+        objects.putAll(Map.of("file", "", "other/b", "", "stays", ""));
+        var next = new BulkActionController.Selection(List.of("file", "old/", "other/"), null);
+        for (int request = 0; request < 5; request++) {
+            BulkActionController.Deletion answer = BulkActionController.delete(s3, "bucket", next);
+            next = new BulkActionController.Selection(answer.remaining(), answer.token());
+        }
+
+        assertThat(next.keys()).isEmpty();
+        assertThat(objects).containsOnlyKeys("stays");
+    }
+
+    @Test
+    void aTransferFindsTheKeysAfterDeleteMarkers() {
+        assertThat(BulkActionController.keys(s3, "bucket", "old/", "", 25)).containsExactly("old/a");
+    }
 
     @Test
     void aMoveDeletesTheSource() {

@@ -44,7 +44,12 @@ class FolderListingTest {
         @Override
         public ListObjectVersionsResponse listObjectVersions(ListObjectVersionsRequest request) {
             limits.add(request.maxKeys());
-            int start = request.keyMarker() == null ? 0 : Integer.parseInt(request.versionIdMarker());
+            assertThat(request.versionIdMarker())
+                    .as("a key may have a million older versions")
+                    .isNull();
+            int start = request.keyMarker() == null
+                    ? 0
+                    : Integer.parseInt(request.keyMarker().replaceAll("\\D", "")) + 1;
             int end = Math.min(start + request.maxKeys(), FILES);
             return ListObjectVersionsResponse.builder()
                     .deleteMarkers(IntStream.range(start, end)
@@ -55,7 +60,7 @@ class FolderListingTest {
                                     .build())
                             .toList())
                     .isTruncated(end < FILES)
-                    .nextKeyMarker(name(end))
+                    .nextKeyMarker(name(end - 1))
                     .nextVersionIdMarker(Integer.toString(end))
                     .build();
         }

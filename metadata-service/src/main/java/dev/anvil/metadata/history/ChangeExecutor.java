@@ -55,7 +55,7 @@ public final class ChangeExecutor {
 
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration WAIT_FOR_OTHER_CHANGE = Duration.ofSeconds(3);
-    private static final Duration PREVIEW_TIME = Duration.ofSeconds(1);
+    private static final Duration PREVIEW_TIME = Duration.ofMillis(700);
 
     private final RegionalDatabase database;
     private final Duration reclaimDelay;

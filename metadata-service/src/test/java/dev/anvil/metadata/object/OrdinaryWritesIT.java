@@ -63,12 +63,12 @@ class OrdinaryWritesIT {
         requireClassified(
                 "object_version",
                 // The shortcut uses them as the general path does.
-                "bucket_id key latest ordinal skew modified since removed_by",
+                "bucket_id key latest ordinal modified since removed_by",
                 // They come with a retention_mode, or with the size 0.
                 "retain_until delete_marker",
                 // They move to the history unchanged.
                 "version_id commit_id origin blob_id part_count etag checksums attributes tags encryption",
-                "tags_changed retention_changed legal_hold_changed by_form author");
+                "tags_changed retention_changed legal_hold_changed by_form author skew");
     }
 
     private static void requireClassified(String type, String... harmlessFields) {

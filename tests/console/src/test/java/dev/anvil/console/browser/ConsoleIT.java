@@ -1241,6 +1241,22 @@ class ConsoleIT {
     }
 
     @Test
+    void aLongPreviewLoadsItsFurtherPages() throws SQLException {
+        createPlainBucket("paged", "paged.txt");
+        execute("""
+                insert into object_version
+                select copy.* from object_version o, generate_series(1, 1200) as i, jsonb_populate_record(
+                    o::object_version, jsonb_build_object('key', 'many/' || i, 'blob_id', null, 'size', 0)) as copy
+                where o.key = 'paged.txt'""");
+        page.navigate("/buckets/paged/activity");
+
+        page.locator(".bursts button").first().click();
+
+        assertThat(page.locator("#restore")).containsText("1,201 to delete");
+        assertThat(page.locator("#restore")).not().containsText("Comparing further files");
+    }
+
+    @Test
     void deletedTaskIsNoLongerCounted() throws SQLException {
         signIn();
         execute("GLOBAL_DATABASE_URL", """
