@@ -43,7 +43,7 @@ jobs:
       - name: The list of the libraries in a release
         run: |
           sudo apt-get update && sudo apt-get install -y gcc libisal-dev rpm
-          ANVIL_PACKAGE_IMAGES=false ./anvil package 0.0.0
+          ANVIL_PACKAGE_IMAGES=false ANVIL_PACKAGE_REWIND=false ./anvil package 0.0.0
       - uses: google/osv-scanner-action/osv-scanner-action@v2.5.0
         with:
           scan-args: --lockfile=target/release/anvil-0.0.0.cdx.json

@@ -40,6 +40,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: Tools
         run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring debootstrap gcc libisal-dev rpm
       - name: Packages and images

@@ -54,6 +54,11 @@ final class Contacts {
         return Optional.ofNullable(byId.get(id)).filter(this::isRecent).map(Contact::status);
     }
 
+    /** A node can return with another address or name. */
+    CatalogueMember asAnnounced(CatalogueMember member) {
+        return recent(member.id()).map(MemberStatus::sender).orElse(member);
+    }
+
     List<MemberStatus> recent() {
         return byId.values().stream()
                 .filter(this::isRecent)

@@ -63,8 +63,17 @@ public final class Failover {
 
     private static final long STEP_TIMEOUT_MILLIS = 60_000;
 
-    /** A standby that reaches the primary, but has not been able to follow it for this long, is copied again. */
-    private static final long STUCK_MILLIS = 20_000;
+    /** A primary resigns if the other members have tried in vain to follow it for this long. */
+    private static final long STUCK_MILLIS = 15_000;
+
+    /** A copy that has run for this long has overcome the failure of the previous attempt. */
+    private static final long RECOVERED_MILLIS = 20_000;
+
+    /** How long a diverged member waits for a rewind to become safe. Commits may be waiting for its copy. */
+    private static final long REWIND_WAIT_MILLIS = 10_000;
+
+    /** How often a node tries to start or to rewind its data, before it is copied. */
+    private static final int ATTEMPTS = 3;
 
     /** A member whose Raft has not started for this long, as with a damaged log, returns under a new id. */
     private static final long RAFT_REPAIR_MILLIS = 60_000;
@@ -87,6 +96,11 @@ public final class Failover {
 
         boolean checkpointed;
         OptionalLong stuckSince = OptionalLong.empty();
+        OptionalLong awaitsRewindSince = OptionalLong.empty();
+        int failedReads;
+        int rewinds;
+        boolean logRemoved;
+        Optional<String> copyProgress = Optional.empty();
     }
 
     private record RunningStep(FailoverStep step, TermState state, long began) {}
@@ -324,12 +338,13 @@ public final class Failover {
                                 primary.current(),
                                 selection(primary).changesMembers())),
                 starting,
+                state.copyProgress.filter(_ -> state.phase == ServerPhase.COPYING),
                 failure());
     }
 
     private String failure() {
         // The reason of an earlier attempt must not make the primary give up a copy that makes progress.
-        boolean recovers = state.phase == ServerPhase.COPYING && since(failedAt) > STUCK_MILLIS;
+        boolean recovers = state.phase == ServerPhase.COPYING && since(failedAt) > RECOVERED_MILLIS;
         return Stream.of(
                         recovers ? "" : serverFailure,
                         raftFailure,
@@ -345,11 +360,17 @@ public final class Failover {
             return List.of();
         }
         if (reachesPrimary() && since(promisedAt) < DOUBT_MILLIS && primaryServes()) {
-            return roster.primary().stream().toList();
+            return roster.primary().map(this::locate).stream().toList();
         }
         return roster.listed().stream()
+                .map(this::locate)
                 .filter(node -> !node.address().equals(self.address()))
                 .toList();
+    }
+
+    /** Returns a node with its present address. Only a primary updates the roster, and its election needs calls. */
+    public synchronized CatalogueMember locate(CatalogueMember node) {
+        return node.id().equals(self.id()) ? self : contacts.asAnnounced(node);
     }
 
     public synchronized boolean hasHeardFrom(String address) {
@@ -460,9 +481,8 @@ public final class Failover {
                                         .count()
                                 >= roster.neededReports();
         state.stuckSince = failsToReplicate ? OptionalLong.of(state.stuckSince.orElseGet(clock)) : OptionalLong.empty();
-        // It resigns before the standbys conclude that their own data is at fault.
         if (running.filter(this::hangs).isPresent()
-                || state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS * 3 / 4)) {
+                || state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS)) {
             serverFailure = "its PostgreSQL or the disk of its data folder does not answer";
             resign();
         }
@@ -559,23 +579,53 @@ public final class Failover {
         Optional<MemberStatus.Primary> primary =
                 primaryStatus().filter(_ -> reachesPrimary() && !roster.isLeaving(self.id()));
         if (primary.isEmpty()) {
-            state.stuckSince = OptionalLong.empty();
+            state.awaitsRewindSince = OptionalLong.empty();
             boolean disconnects =
                     state.phase == ServerPhase.FOLLOWING && (!reachesPrimary() || roster.isLeaving(self.id()));
             // The data may become readable again, for example when a full disk has space.
             boolean retries = state.phase == ServerPhase.UNUSABLE && isCheckDue();
             return disconnects || retries ? enter(ServerPhase.UNKNOWN, new FailoverStep.ReadLog()) : null;
         }
-        boolean stuck = state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS);
-        if (!stuck && state.phase == ServerPhase.FOLLOWING) {
+        if (state.phase == ServerPhase.UNUSABLE) {
+            return stepWithoutLog();
+        }
+        if (state.logRemoved) {
+            return copy(CopyReason.LOG_REMOVED);
+        }
+        if (state.phase == ServerPhase.FOLLOWING) {
             return isCheckDue() ? follow : null;
         }
-        return !stuck && state.phase == ServerPhase.FENCED && isPartOfLogOf(primary.get())
-                ? enter(ServerPhase.FOLLOWING, follow)
-                : enter(ServerPhase.COPYING, new FailoverStep.Copy(othersSuffice()));
+        return isPartOfLogOf(primary.get()) ? enter(ServerPhase.FOLLOWING, follow) : stepAfterDivergence();
     }
 
-    /** A former primary usually has commits that no standby received. PostgreSQL cannot take them back. */
+    private FailoverStep stepWithoutLog() {
+        if (state.failedReads == 0) {
+            return copy(state.rewinds == 0 ? CopyReason.NO_DATA : CopyReason.REWIND_FAILED);
+        }
+        return state.failedReads < ATTEMPTS
+                ? enter(ServerPhase.UNKNOWN, new FailoverStep.ReadLog())
+                : copy(CopyReason.UNREADABLE);
+    }
+
+    /** A rewind risks the data, so all other members must have every commit that this one has confirmed. */
+    private @Nullable FailoverStep stepAfterDivergence() {
+        if (state.rewinds >= ATTEMPTS) {
+            return copy(CopyReason.REWIND_FAILED);
+        }
+        if (primaryServes() && othersSuffice()) {
+            state.rewinds++;
+            return enter(ServerPhase.COPYING, new FailoverStep.Rewind());
+        }
+        state.awaitsRewindSince = OptionalLong.of(state.awaitsRewindSince.orElseGet(clock));
+        return since(state.awaitsRewindSince.getAsLong()) > REWIND_WAIT_MILLIS ? copy(CopyReason.REWIND_UNSAFE) : null;
+    }
+
+    private FailoverStep copy(CopyReason reason) {
+        state.failedReads = 0;
+        return enter(ServerPhase.COPYING, new FailoverStep.Copy(reason, othersSuffice()));
+    }
+
+    /** A former primary usually has commits that no standby received. */
     private boolean isPartOfLogOf(MemberStatus.Primary primary) {
         LogPosition end = state.endOfLog.orElseThrow();
         return end.timeline() == roster.term().number()
@@ -603,24 +653,30 @@ public final class Failover {
     public synchronized void logRead(Optional<LogPosition> end) {
         complete(() -> {
             state.endOfLog = end;
+            state.failedReads = 0;
             state.phase = end.isPresent() ? ServerPhase.FENCED : ServerPhase.UNUSABLE;
         });
     }
 
+    /** Does not complete the step. */
+    public synchronized void setCopyProgress(String text) {
+        state.copyProgress = Optional.of(text);
+    }
+
+    /** Completes a copy or a rewind. */
     public synchronized void copied() {
         complete(() -> {
             state.phase = ServerPhase.UNKNOWN;
-            state.stuckSince = OptionalLong.empty();
+            state.logRemoved = false;
         });
     }
 
-    public synchronized void followed(boolean makesProgress) {
+    /** @param logRemoved whether the primary has said that it lacks the log that this standby needs next */
+    public synchronized void followed(boolean makesProgress, boolean logRemoved) {
         complete(() -> {
+            state.logRemoved = logRemoved;
             if (makesProgress) {
-                state.stuckSince = OptionalLong.empty();
                 serverFailure = "";
-            } else if (state.stuckSince.isEmpty()) {
-                state.stuckSince = OptionalLong.of(clock.getAsLong());
             }
         });
     }
@@ -664,8 +720,11 @@ public final class Failover {
         complete(() -> {
             serverFailure = reason;
             failedAt = clock.getAsLong();
-            if (!isElected()) {
-                state.phase = step instanceof FailoverStep.ReadLog ? ServerPhase.UNUSABLE : ServerPhase.UNKNOWN;
+            if (step instanceof FailoverStep.ReadLog && !isElected()) {
+                state.phase = ServerPhase.UNUSABLE;
+                state.failedReads++;
+            } else if (!isElected()) {
+                state.phase = ServerPhase.UNKNOWN;
             } else if (roster.hasFailover()) {
                 resign();
             }
@@ -727,7 +786,7 @@ public final class Failover {
                     .map(MemberStatus::sender)
                     .findFirst();
         }
-        return via.map(node -> new Route(roster.term().number(), node));
+        return via.map(node -> new Route(roster.term().number(), locate(node)));
     }
 
     private boolean missesAnswer() {

@@ -13,7 +13,13 @@ public sealed interface FailoverStep {
      *
      * @param mayDeleteFirst whether all other members have the catalogue
      */
-    record Copy(boolean mayDeleteFirst) implements FailoverStep {}
+    record Copy(CopyReason reason, boolean mayDeleteFirst) implements FailoverStep {}
+
+    /**
+     * Has the result of a copy, but fetches only what has changed since the logs diverged. The node has no data in the
+     * meantime, and none after an interruption.
+     */
+    record Rewind() implements FailoverStep {}
 
     /**
      * Connects the standby to the primary, unless it is connected, and checks whether it makes progress.

@@ -111,11 +111,8 @@ record MemberSelection(
                         < Roster.SIZE;
     }
 
-    /** A node can return with another address or name. */
     private CatalogueMember asAnnounced(CatalogueMember member) {
-        return isSelf(member)
-                ? self
-                : contacts.recent(member.id()).map(MemberStatus::sender).orElse(member);
+        return isSelf(member) ? self : contacts.asAnnounced(member);
     }
 
     private Optional<Roster> completeReplacement(CatalogueMember leaving) {

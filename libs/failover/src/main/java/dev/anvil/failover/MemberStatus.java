@@ -15,6 +15,7 @@ import java.util.Set;
  * @param reachesPrimary whether the primary has answered the sender within the length of a lease
  * @param suspects whether the sender wants an election
  * @param starting whether the services of the sender have yet to start
+ * @param copyProgress why the sender is copied or rewound, and how far that is, for people
  * @param failure why the sender cannot do its part, or empty
  */
 public record MemberStatus(
@@ -29,6 +30,7 @@ public record MemberStatus(
         boolean suspects,
         Optional<Primary> primary,
         boolean starting,
+        Optional<String> copyProgress,
         String failure) {
     /**
      * What only a primary knows.

@@ -8,6 +8,7 @@ public enum ServerPhase {
     UNUSABLE,
     /** It receives nothing, and the end of its log is known. */
     FENCED,
+    /** It is copied or rewound. */
     COPYING,
     FOLLOWING,
     PROMOTING,

@@ -124,6 +124,62 @@ class FailoverTest {
     }
 
     @Test
+    void aFormerPrimaryIsRewound() {
+        Node former = divergedPrimary();
+
+        former.start();
+
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+        assertThat(former.copies).isEmpty();
+    }
+
+    @Test
+    void aFormerPrimaryKeepsItsDataWhileAnotherMemberIsAway() {
+        Node former = divergedPrimary();
+        standbys().forEach(Node::kill);
+        cluster.run(5_000);
+
+        former.start();
+
+        cluster.runUntil(() -> former.phase() == ServerPhase.FOLLOWING, MINUTE);
+        assertThat(former.copies).containsExactly(CopyReason.REWIND_UNSAFE);
+    }
+
+    private Node divergedPrimary() {
+        start("a", "a");
+        Node former = cluster.primary();
+        isolate(cluster, former);
+        awaitSuccessorOf(former);
+        former.kill();
+        former.copies.clear();
+        cluster.cut.clear();
+        return former;
+    }
+
+    @Test
+    void aStandbyIsCopiedNeitherForAStallNorForOneFailedStart() {
+        start("a", "a");
+        Node slow = standbys().getFirst();
+        slow.copies.clear();
+
+        cluster.cut.add(new Link(slow, cluster.primary(), true));
+        cluster.run(2 * MINUTE);
+        cluster.cut.clear();
+        restartWithFailures(slow, 1);
+        assertThat(slow.copies).isEmpty();
+
+        restartWithFailures(slow, 3);
+        assertThat(slow.copies).containsExactly(CopyReason.UNREADABLE);
+    }
+
+    private void restartWithFailures(Node node, int failures) {
+        node.kill();
+        node.failingStarts = failures;
+        node.start();
+        cluster.runUntil(() -> node.phase() == ServerPhase.FOLLOWING, MINUTE);
+    }
+
+    @Test
     void aCrashAtAnyTimeDoesNotPassForARollback() {
         start("a", "a");
         List<CatalogueMember> members = cluster.roster().members();
@@ -234,7 +290,7 @@ class FailoverTest {
             int dataLoss = round == 0 ? -1 : random.nextInt(16);
             for (int fault = 0; fault < 8; fault++) {
                 Node node = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
-                if (fault != dataLoss) {
+                if (fault != dataLoss || !cluster.allMembersHaveData()) {
                     injectFault(cluster, node, random);
                 } else if (random.nextBoolean()) {
                     node.loseData();

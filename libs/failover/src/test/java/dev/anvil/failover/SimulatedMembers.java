@@ -95,6 +95,11 @@ final class SimulatedMembers {
                         .isPresent();
     }
 
+    /** Only then does a lost disk or a rewind take the data of a member, because two such losses need an operator. */
+    boolean allMembersHaveData() {
+        return members().stream().allMatch(node -> !node.log.isEmpty() && register.isMember(node.self.id()));
+    }
+
     /** Returns the milliseconds that have passed. */
     long runUntil(BooleanSupplier condition, long limitMillis) {
         long start = now;
@@ -142,6 +147,8 @@ final class SimulatedMembers {
 
     final class Node {
         final String zone;
+        final List<CopyReason> copies = new ArrayList<>();
+        int failingStarts;
         boolean retiring;
         boolean drained;
         Failover failover;
@@ -375,16 +382,24 @@ final class SimulatedMembers {
                     saved = written.supersedes(saved) ? written : saved;
                     failover.saved(written);
                 }
+                case FailoverStep.ReadLog _
+                when failingStarts > 0 -> {
+                    failingStarts--;
+                    failover.failed("the server does not start");
+                }
                 case FailoverStep.ReadLog _ -> {
                     crashServer();
                     failover.logRead(
                             log.isEmpty() ? Optional.empty() : Optional.of(new LogPosition(log.getLast(), log.size())));
                 }
-                case FailoverStep.Copy _ ->
+                case FailoverStep.Copy(CopyReason reason, boolean _) -> {
+                    copies.add(reason);
                     copy(at(roster.primary().orElseThrow()), roster.term().number());
+                }
+                case FailoverStep.Rewind _ -> rewind(roster);
                 case FailoverStep.Follow _ -> {
                     upstream = Optional.of(roster);
-                    failover.followed(madeProgress);
+                    failover.followed(madeProgress, false);
                     madeProgress = false;
                 }
                 case FailoverStep.Promote(int timeline) -> promote(timeline);
@@ -412,6 +427,18 @@ final class SimulatedMembers {
             alone = true;
             visible = log.size();
             start();
+        }
+
+        private void rewind(Roster roster) {
+            upstream = Optional.empty();
+            if (allMembersHaveData()) {
+                log = new ArrayList<>();
+            }
+            busy = true;
+            later(() -> {
+                busy = false;
+                copy(at(roster.primary().orElseThrow()), roster.term().number());
+            });
         }
 
         private void copy(Node primary, int term) {

@@ -174,7 +174,9 @@ public final class CatalogueCopiesReader {
         // PostgreSQL still lists a standby that hangs as synchronous.
         Optional<Replication> current =
                 connected.filter(_ -> location.required("current").asBoolean());
-        boolean catchesUp = failure.isEmpty() || location.required("copying").asBoolean();
+        String copying = location.required("copying").asString();
+        boolean catchesUp = failure.isEmpty() || !copying.isEmpty();
+        String note = failure.isEmpty() ? copying : failure;
         return new Standby(
                 location.required("host").asString(),
                 "",
@@ -185,9 +187,7 @@ public final class CatalogueCopiesReader {
                 new Standby.Member(
                         location.required("address").asString(),
                         role(location),
-                        failure.isEmpty() && location.path("starting").asBoolean(false)
-                                ? "it is still starting"
-                                : failure,
+                        note.isEmpty() && location.path("starting").asBoolean(false) ? "it is still starting" : note,
                         current.map(Replication::clockDifferenceSeconds).orElse(0L)));
     }
 

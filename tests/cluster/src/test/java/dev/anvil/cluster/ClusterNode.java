@@ -36,7 +36,7 @@ final class ClusterNode implements Suite {
     private final Path data;
     private final List<String> prefix;
     private final List<String> options;
-    private final String address;
+    private volatile String address;
     private final Map<String, String> environment;
     private Path checkout = Checkout.root();
     private @Nullable Instance instance;
@@ -93,6 +93,20 @@ final class ClusterNode implements Suite {
     /** Runs the command {@code anvil} at the address of the node, which need not have been started. */
     Tool.Outcome run(String... arguments) {
         return new Tool(Checkout.root(), environment).run(command(arguments));
+    }
+
+    /** The store must be empty. */
+    void generateCatalogue(int objects) {
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(List.of(Checkout.anvil(), "bench", "size", "--objects=" + objects, "--fill=" + data));
+        System.out.println(
+                new Tool(Checkout.root(), Map.of()).run(command).succeeded().output());
+    }
+
+    /** Takes effect at the next start. */
+    void moveTo(String newAddress) {
+        address = newAddress;
+        set("ANVIL_NETWORK", newAddress);
     }
 
     private List<String> command(String... arguments) {

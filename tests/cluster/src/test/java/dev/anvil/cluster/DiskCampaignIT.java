@@ -169,6 +169,9 @@ class DiskCampaignIT {
     private RecordedLoad install(Random random) {
         machines.add(new Machine(folder, "first", 6, SETTINGS, "--init-cluster"));
         first().start();
+        if (LoopDisk.GENERATED_OBJECTS > 0) {
+            node().generateCatalogue(LoopDisk.GENERATED_OBJECTS);
+        }
         awaitFullRedundancy();
         return new RecordedLoad(this::node, random, Duration.ZERO).withChangeFeed();
     }
@@ -300,10 +303,12 @@ class DiskCampaignIT {
         if (first().systemDisk().isDead()) {
             first().systemDisk().replace();
             first().mount();
+            long began = System.nanoTime();
             String output = new Tool(Checkout.root(), Map.of(KEY, node().value(KEY)))
                     .run(Checkout.anvil(), "recover", "--data", node().data().toString())
                     .succeeded()
                     .output();
+            System.out.println("The recovery took " + Duration.ofNanos(System.nanoTime() - began));
             assertThat(output).contains("No acknowledged write is missing");
             // The result of the command must be durable too.
             first().cutPower();

@@ -9,6 +9,7 @@ import dev.anvil.client.StoreHealth;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.SeededTest;
@@ -67,8 +68,25 @@ class FailoverCampaignIT {
     private static final Set<MachineFault> WITHOUT_REBALANCING =
             Set.of(MachineFault.KILLED_ANVIL, MachineFault.FREEZE, MachineFault.POWER_FAILURE_OF_ALL);
 
-    /** @param errors those that an SDK has seen on the other machines, despite its retries */
-    private record Result(MachineFault fault, Duration pause, Duration pauseAtReturn, List<String> errors) {}
+    /** After these faults, a member must return within a minute and without a copy. */
+    private static final Set<MachineFault> WITHOUT_COPY = Set.of(
+            MachineFault.POWER_FAILURE,
+            MachineFault.KILLED_ANVIL,
+            MachineFault.KILLED_POSTGRES,
+            MachineFault.FREEZE,
+            MachineFault.PLANNED_STOP);
+
+    /**
+     * @param healing from the end of the fault until the cluster survives the loss of a node again
+     * @param errors those that an SDK has seen on the other machines, despite its retries
+     */
+    private record Result(
+            MachineFault fault,
+            Duration pause,
+            Duration pauseAtReturn,
+            Duration healing,
+            boolean copied,
+            List<String> errors) {}
 
     private final List<Result> results = new ArrayList<>();
     private final List<String> wrongAnswers = new ArrayList<>();
@@ -118,6 +136,33 @@ class FailoverCampaignIT {
                         fault == MachineFault.PLANNED_STOP ? MAX_PLANNED_PAUSE : MAX_PAUSE);
             }
             Latency.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
+            if (WITHOUT_COPY.contains(fault)) {
+                assertThat(result.copied()).as("a copy after %s", fault).isFalse();
+                Latency.assertAtMost("The return after " + fault, result.healing(), Duration.ofMinutes(1));
+            }
+        }
+    }
+
+    @Test
+    void aClusterReturnsWithNewAddressesOnAllMachines() {
+        StoredObjects objects = new StoredObjects(HotKeys.BUCKET);
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            startThreeMachines(cluster);
+            try (S3Client s3 = cluster.nextNode().client()) {
+                objects.put(s3, "before", 1 << 20);
+            }
+
+            cluster.renumber();
+
+            cluster.awaitHealthy();
+            // The others were given only the address of this machine.
+            cluster.remove(cluster.machines().getFirst());
+            try (S3Client s3 = cluster.nextNode().client()) {
+                await().atMost(JoinedCluster.LIMIT).ignoreExceptions().untilAsserted(() -> {
+                    objects.put(s3, "after", 100);
+                    objects.allReadBack(s3, "at the new addresses");
+                });
+            }
         }
     }
 
@@ -147,9 +192,7 @@ class FailoverCampaignIT {
     void aMissingLinkIsReportedAndNoObjectIsAcknowledgedOnOneNode() {
         StoredObjects objects = new StoredObjects(HotKeys.BUCKET);
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
-            startFirstMachine(cluster);
-            cluster.addTwo();
-            cluster.awaitHealthy();
+            startThreeMachines(cluster);
             Machine relay = cluster.primary();
             List<Machine> others = cluster.except(relay);
             ClusterNode node = others.getFirst().node();
@@ -223,9 +266,7 @@ class FailoverCampaignIT {
     @Test
     void theCheckNoticesStaleReadsWithoutTheLease() throws IOException {
         try (JoinedCluster cluster = new JoinedCluster(folder, LeaseRemovingAgent.javaOption(folder))) {
-            startFirstMachine(cluster);
-            cluster.addTwo();
-            cluster.awaitHealthy();
+            startThreeMachines(cluster);
             Machine primary = cluster.primary();
             try (HotKeys keys = new HotKeys(cluster.machines(), "stale-", Seed.random(), CLIENT_PAUSE);
                     PauseMeter others = new PauseMeter(cluster.except(primary))) {
@@ -289,14 +330,20 @@ class FailoverCampaignIT {
     /** @param joinsUnderLoad takes longer, because the first fault has to wait for the rebalancing */
     private void withCluster(Random random, boolean joinsUnderLoad, Consumer<JoinedCluster> faults) {
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
-            startFirstMachine(cluster);
+            boolean large = LoopDisk.GENERATED_OBJECTS > 0;
+            if (large) {
+                startThreeMachines(cluster);
+                cluster.primary().node().generateCatalogue(LoopDisk.GENERATED_OBJECTS);
+            } else {
+                startFirstMachine(cluster);
+            }
             try (RecordedLoad load =
                     new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8)).withChangeFeed()) {
-                if (joinsUnderLoad) {
+                if (joinsUnderLoad && !large) {
                     load.awaitChanges(8);
                     cluster.add();
                     cluster.add();
-                } else {
+                } else if (!large) {
                     cluster.addTwo();
                 }
                 cluster.awaitHealthy();
@@ -323,6 +370,12 @@ class FailoverCampaignIT {
         try (S3Client s3 = cluster.add().node().client()) {
             s3.createBucket(b -> b.bucket(HotKeys.BUCKET));
         }
+    }
+
+    private static void startThreeMachines(JoinedCluster cluster) {
+        startFirstMachine(cluster);
+        cluster.addTwo();
+        cluster.awaitHealthy();
     }
 
     private void sufferAll(JoinedCluster cluster, Supplier<Machine> victims, Random random) {
@@ -367,12 +420,18 @@ class FailoverCampaignIT {
                 var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
             }
             cluster.avoid(victim);
+            String created = victim.catalogueCreated();
             Runnable end = fault.begin(cluster, victim, random);
             Duration pause = others.awaitRounds(ROUNDS_WITH_FAULT);
             System.out.printf("%s %s ends after a pause of %s%n", Instant.now(), fault, seconds(pause));
+            long ended = System.nanoTime();
             end.run();
             cluster.awaitHealthy();
-            results.add(new Result(fault, pause, others.awaitRounds(ROUNDS_WITHOUT_FAULT), others.errors()));
+            Duration healing = Duration.ofNanos(System.nanoTime() - ended);
+            boolean copied = !victim.catalogueCreated().equals(created);
+            results.add(new Result(
+                    fault, pause, others.awaitRounds(ROUNDS_WITHOUT_FAULT), healing, copied, others.errors()));
+            System.out.println(results.getLast());
 
             keys.requireLinearizable(cluster.machines());
             keys.wrongAnswers().forEach(System.out::println);
@@ -385,19 +444,21 @@ class FailoverCampaignIT {
     /** The table is meant for docs/operations/availability.md. */
     private void printTable() {
         System.out.println(
-                "| fault | times | median pause | longest pause | longest at the return | errors in the SDK |");
-        System.out.println("| --- | --- | --- | --- | --- | --- |");
+                "| fault | times | median pause | longest pause | longest at the return | errors in the SDK |"
+                        + " redundant after |");
+        System.out.println("| --- | --- | --- | --- | --- | --- | --- |");
         new TreeMap<>(results.stream().collect(Collectors.groupingBy(Result::fault))).forEach((fault, all) -> {
             List<Duration> pauses = all.stream().map(Result::pause).sorted().toList();
             System.out.printf(
-                    "| %s | %d | %s | %s | %s | %d |%n",
+                    "| %s | %d | %s | %s | %s | %d | %s |%n",
                     fault.description(),
                     all.size(),
                     seconds(pauses.get(pauses.size() / 2)),
                     seconds(pauses.getLast()),
                     seconds(Collections.max(
                             all.stream().map(Result::pauseAtReturn).toList())),
-                    all.stream().mapToInt(result -> result.errors().size()).sum());
+                    all.stream().mapToInt(result -> result.errors().size()).sum(),
+                    seconds(Collections.max(all.stream().map(Result::healing).toList())));
         });
         System.out.printf(
                 Locale.ROOT,

@@ -146,6 +146,19 @@ final class JoinedCluster implements AutoCloseable {
         addresses.remove(machine);
     }
 
+    /** Stops all machines, and starts them at new addresses as docs/operations/availability.md describes. */
+    void renumber() {
+        machines().forEach(machine -> machine.node().close());
+        network.renumber();
+        addresses.forEach((machine, number) -> {
+            machine.node().moveTo(network.address(number));
+            machine.node().set("ANVIL_CATALOGUE_ADDRS", network.address(0) + ":50051");
+            machine.node().set("BOOTSTRAP_ADDRS", "/ip4/" + network.address(0) + "/udp/7443/quic-v1");
+            machine.launch();
+        });
+        machines().forEach(machine -> machine.node().awaitReady());
+    }
+
     List<Machine> machines() {
         return List.copyOf(addresses.keySet());
     }

@@ -42,6 +42,10 @@ final class Machine implements AutoCloseable {
     Machine(Path folder, String name, Function<Path, ClusterNode> nodeWithData) {
         disks.add(new LoopDisk(folder.resolve(name + "-system"), folder.resolve(name)));
         node = nodeWithData.apply(folder.resolve(name).resolve("data"));
+        if (LoopDisk.GENERATED_OBJECTS > 0) {
+            // Generated blobs share their shards, which must therefore stay where they are.
+            node.set("ANVIL_REBALANCE_EVERY", "0");
+        }
     }
 
     ClusterNode node() {
@@ -87,6 +91,13 @@ final class Machine implements AutoCloseable {
             tool.run("rm", "-r", node.data().toString()).succeeded();
             tool.run("cp", "-a", image.toString(), node.data().toString()).succeeded();
         };
+    }
+
+    /** Returns when the catalogue of this machine was created or last copied in full. */
+    String catalogueCreated() {
+        return new Tool(Path.of("/"), Map.of())
+                .run("stat", "--format=%w", node.data() + "/postgres/data")
+                .output();
     }
 
     /** Sends a signal to all processes of PostgreSQL. Those that have ended meanwhile are no error. */

@@ -18,7 +18,6 @@ final class Namespaces implements AutoCloseable {
     static final List<String> PORTS = List.of("tcp 9000", "tcp 50051", "udp 7443");
 
     private static final Path ROOT = Path.of("/");
-    private static final int FIRST_NODE = 11;
 
     /** Names and subnets must differ between runs with the same seed. */
     private static final SecureRandom UNIQUE = new SecureRandom();
@@ -28,6 +27,8 @@ final class Namespaces implements AutoCloseable {
     private final int count;
     private final List<List<String>> undo = new ArrayList<>();
     private final List<List<String>> cuts = new ArrayList<>();
+
+    private int firstNode = 11;
 
     private Namespaces(int count) {
         this.count = count;
@@ -105,7 +106,16 @@ final class Namespaces implements AutoCloseable {
     }
 
     String address(int node) {
-        return subnet + (FIRST_NODE + node);
+        return subnet + (firstNode + node);
+    }
+
+    /** Gives every node an address that none had before. */
+    void renumber() {
+        firstNode += count;
+        for (int i = 0; i < count; i++) {
+            ip("-n", namespace(i), "addr", "flush", "dev", "eth0");
+            ip("-n", namespace(i), "addr", "add", address(i) + "/24", "dev", "eth0");
+        }
     }
 
     /** Returns the command that runs a program in the namespace of a node. */

@@ -11,8 +11,11 @@ import java.util.Map;
 
 /** An ext4 file system in a file, which can lose power, die and be replaced. Requires root and loop devices. */
 public final class LoopDisk {
+    /** The size of the catalogue with which campaigns begin. A large one needs larger images, outside the memory. */
+    public static final int GENERATED_OBJECTS = Integer.getInteger("anvil.catalogue.objects", 0);
+
     private static final Tool TOOL = new Tool(Path.of("/"), Map.of());
-    private static final String SIZE = "4G";
+    private static final String SIZE = (GENERATED_OBJECTS == 0 ? 4 : 16 + GENERATED_OBJECTS / 250_000) + "G";
 
     /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, with which xfstests simulates a power failure. */
     private static final String SHUT_DOWN = """
@@ -40,7 +43,12 @@ public final class LoopDisk {
 
     /** Images in memory are not slowed down by the flushes of other tests. */
     public static void mountMemory(Path images) {
-        TOOL.run("mount", "--mkdir", "-t", "tmpfs", "anvil-test", images.toString())
+        TOOL.run(
+                        "mount",
+                        "--mkdir",
+                        GENERATED_OBJECTS == 0 ? "--types=tmpfs" : "--bind",
+                        GENERATED_OBJECTS == 0 ? "anvil-test" : images.toString(),
+                        images.toString())
                 .succeeded();
     }
 

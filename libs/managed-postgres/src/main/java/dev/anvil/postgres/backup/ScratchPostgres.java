@@ -54,7 +54,7 @@ final class ScratchPostgres implements AutoCloseable {
         try (PostgresSession session = PostgresSession.open(primary.urls().global())) {
             // The copy needs the log since its beginning. This slot ends with its session.
             session.execute("select pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
-            Standby.copy(primary, PostgresTools.of(copy, System.getenv()), () -> {}, FILES_OF_COPY);
+            Standby.copy(primary, PostgresTools.of(copy, System.getenv()), () -> {}, FILES_OF_COPY, _ -> {});
         }
         Files.deleteIfExists(copy.memberMark());
         return server.start(primary.password());

@@ -140,9 +140,13 @@ final class DriveServer {
     }
 
     private void copy(boolean inPlace) throws IOException, SQLException, InterruptedException {
-        LOG.info("Creating a copy of the catalogue: {}", folder.root());
         var _ = tools.stop();
-        Standby.copy(primary, tools, inPlace ? this::deleteEarlierCopy : () -> {}, Map.of(StandbyName.FILE, name()));
+        Standby.copy(
+                primary,
+                tools,
+                inPlace ? this::deleteEarlierCopy : () -> {},
+                Map.of(StandbyName.FILE, name()),
+                progress -> LOG.info("Creating a copy of the catalogue: {}: {}", folder.root(), progress));
         DurableFile.write(folder.root().resolve(VERIFIED_FILE), "");
     }
 

@@ -2,6 +2,7 @@ package dev.anvil.postgres.member;
 
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
+import dev.anvil.failover.CopyReason;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.MemberMachine;
@@ -212,13 +213,18 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 acceptSessions();
                 current.logRead(server.readLog());
             }
-            case FailoverStep.Copy(boolean mayDeleteFirst) -> {
-                LOG.info("Copying the catalogue from its primary");
-                server.copy(upstream.port(), mayDeleteFirst);
+            case FailoverStep.Copy(CopyReason reason, boolean mayDeleteFirst) -> copy(current, reason, mayDeleteFirst);
+            case FailoverStep.Rewind _ when !server.canRewind() -> copy(current, CopyReason.REWIND_MISSING, true);
+            case FailoverStep.Rewind _ -> {
+                LOG.info("Rewinding the catalogue, because its log has diverged from that of the primary");
+                current.setCopyProgress("it is being rewound, because its log has diverged");
+                server.rewind(upstream.port());
                 current.copied();
             }
-            case FailoverStep.Follow(boolean confirms) ->
-                current.followed(server.follow(current.self().id(), confirms, upstream.port()));
+            case FailoverStep.Follow(boolean confirms) -> {
+                boolean makesProgress = server.follow(current.self().id(), confirms, upstream.port());
+                current.followed(makesProgress, !makesProgress && server.needsRemovedLog(upstream.port()));
+            }
             case FailoverStep.Promote(int timeline) -> current.promoted(server.promote(timeline, current.roster()));
             case FailoverStep.Supervise supervise -> {
                 MemberServer.Progress progress = server.supervise(supervise, location.of(current));
@@ -237,6 +243,15 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         }
     }
 
+    private void copy(Failover current, CopyReason reason, boolean mayDeleteFirst)
+            throws IOException, SQLException, InterruptedException {
+        server.copy(upstream.port(), mayDeleteFirst, progress -> {
+            LOG.info("Copying the catalogue to this node, because {}: {}", reason.text(), progress);
+            current.setCopyProgress("it is being copied, because " + reason.text() + ": " + progress);
+        });
+        current.copied();
+    }
+
     private void save(String id, Roster roster) throws IOException {
         folder.write(id, roster);
         options.rememberMembers(roster);
@@ -246,8 +261,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 roster.primary().map(CatalogueMember::address).orElse("to be elected"),
                 roster.members().stream().map(CatalogueMember::address).toList(),
                 roster.learners().stream().map(CatalogueMember::address).toList());
-        failoverClient.retain(
-                roster.listed().stream().map(CatalogueMember::address).collect(Collectors.toSet()));
+        failoverClient.retain(roster.listed().stream()
+                .map(failover::locate)
+                .map(CatalogueMember::address)
+                .collect(Collectors.toSet()));
     }
 
     private void saveRevisions() {

@@ -4,7 +4,6 @@ import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.MemberStatus;
 import dev.anvil.failover.Roster;
-import dev.anvil.failover.ServerPhase;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -59,8 +58,7 @@ final class MemberLocation {
                         .put("current", current.contains(node.id()))
                         .put(
                                 "copying",
-                                status.filter(found -> found.phase() == ServerPhase.COPYING)
-                                        .isPresent())
+                                status.flatMap(MemberStatus::copyProgress).orElse(""))
                         .put("failure", status.map(MemberStatus::failure).orElse("it does not answer"))
                         .put("starting", status.filter(MemberStatus::starting).isPresent());
             }

@@ -10,6 +10,7 @@ import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.MemberPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
+import dev.anvil.postgres.server.PostgresRewind;
 import dev.anvil.postgres.server.PostgresTools;
 import dev.anvil.postgres.server.Standby;
 import dev.anvil.postgres.server.StandbyHealth;
@@ -26,9 +27,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /** Takes the steps that concern the PostgreSQL server of this node. One thread does so, unless a method says more. */
 final class MemberServer {
@@ -40,6 +44,7 @@ final class MemberServer {
     static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
     private static final long HEADROOM_BYTES = 128L << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration CLEAN_STOP_TIMEOUT = Duration.ofMinutes(30);
 
     /**
      * All members have this {@code application_name}, so the setting of the primary need not follow the roster. Which
@@ -48,6 +53,9 @@ final class MemberServer {
     private static final String CONFIRMING = "member";
 
     private static final String SLOT_PREFIX = "member_";
+
+    /** A rewind reads the log back to the last common checkpoint, which a primary that is cut off would remove. */
+    private static final String REWIND_SLOT = SLOT_PREFIX + "rewind";
 
     /** Standbys have the quorum too, so that the first commit after a promotion waits. */
     private static final StandbySettings BEFORE_PROMOTION = new StandbySettings(quorumOf(1), "", false, false);
@@ -66,6 +74,7 @@ final class MemberServer {
     private @Nullable ControlSession session;
     private StandbySettings settings = BEFORE_PROMOTION;
     private boolean promoted;
+    private boolean following;
     private StandbyHealth health = new StandbyHealth(now());
     private long probedNanos = System.nanoTime();
     private List<String> slots = List.of();
@@ -125,6 +134,7 @@ final class MemberServer {
             postgres = new MemberPostgres(tools, address.port(), settings);
         }
         standby().awaitEndOfLog(session());
+        following = false;
         return new LogPosition(address.timeline(), session().received());
     }
 
@@ -147,13 +157,25 @@ final class MemberServer {
     }
 
     /** @param upstreamPort leads to the primary */
-    void copy(int upstreamPort, boolean mayDeleteFirst) throws IOException, SQLException, InterruptedException {
+    void copy(int upstreamPort, boolean mayDeleteFirst, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
         // The old data must confirm nothing, because its log is not a part of the primary's.
         kill();
         LocalServer primary = new LocalServer(upstreamPort, password);
-        Standby.copy(primary, tools, () -> requireRoom(primary, mayDeleteFirst), Map.of());
+        Standby.copy(primary, tools, () -> requireRoom(primary, mayDeleteFirst), Map.of(), progress);
         // The log of the former data may have been longer.
         health = new StandbyHealth(now());
+    }
+
+    boolean canRewind() {
+        return tools.has(PostgresRewind.PROGRAM);
+    }
+
+    void rewind(int upstreamPort) throws IOException, SQLException, InterruptedException {
+        // pg_rewind needs a clean shutdown, however many buffers that has to write.
+        stop(CLEAN_STOP_TIMEOUT);
+        health = new StandbyHealth(now());
+        PostgresRewind.run(new LocalServer(upstreamPort, password), tools);
     }
 
     private void requireRoom(LocalServer primary, boolean mayDeleteData) throws IOException, SQLException {
@@ -176,19 +198,42 @@ final class MemberServer {
         standby()
                 .follow(new Standby.Upstream(
                         upstreamPort, slot(id), confirms ? CONFIRMING : "learner", RETRY_INTERVAL));
-        return health.observe(session().received(), session().replayed(), now());
+        if (!following) {
+            following = true;
+            health.excuse(now());
+        }
+        boolean makesProgress = health.observe(session().received(), session().replayed(), now());
+        if (health.isStuck(now())) {
+            throw new IOException("its PostgreSQL makes no progress, and is restarted");
+        }
+        return makesProgress;
+    }
+
+    /** Asks the primary about a standby that has run out of log, and has received nothing for a while. */
+    boolean needsRemovedLog(int upstreamPort) throws SQLException {
+        if (health.isWorthWaitingFor(now()) || !session().waitsForLog()) {
+            return false;
+        }
+        long needed = session().replayed();
+        try (ControlSession primary = new ControlSession(new LocalServer(upstreamPort, password))) {
+            return !primary.hasLogFrom(needed);
+        } catch (SQLException | DataAccessException e) {
+            LOG.debug("The primary does not say which log it has, and will be asked again", e);
+            return false;
+        }
     }
 
     /** Returns where the new timeline leaves the earlier ones. */
     List<LogPosition> promote(int timeline, Roster roster) throws IOException, SQLException, InterruptedException {
         promoted = true;
+        // The slots then begin at a checkpoint before the fork, from which a rewound member replays.
+        session().keepLogFor(SLOT_PREFIX, slotsFor(roster));
         TimelineFiles.of(folder).skipTo(timeline);
         standby().promote(session());
         int actual = address.timeline();
         if (actual != timeline) {
             throw new IOException("PostgreSQL has chosen timeline " + actual + " instead of " + timeline);
         }
-        session().keepLogFor(SLOT_PREFIX, slotsOfStandbys(roster));
         session().writeToLog();
         return TimelineFiles.of(folder).forks(timeline);
     }
@@ -204,14 +249,15 @@ final class MemberServer {
             }
             configure(new StandbySettings(quorumOf(step.confirmations()), location, false, false));
         }
-        List<String> standbys = slotsOfStandbys(step.roster());
+        List<String> wanted = slotsFor(step.roster());
         if (!settings.equals(before)
                 || System.nanoTime() - probedNanos > PROBE_INTERVAL.toNanos()
-                || !standbys.equals(slots)) {
-            session().keepLogFor(SLOT_PREFIX, standbys);
-            slots = standbys;
-            if (!standbys.isEmpty()) {
+                || !wanted.equals(slots)) {
+            session().keepLogFor(SLOT_PREFIX, wanted);
+            slots = wanted;
+            if (!wanted.isEmpty()) {
                 session().writeToLog();
+                session().advanceToReplicatedCheckpoint(REWIND_SLOT);
             }
             probedNanos = System.nanoTime();
         }
@@ -233,12 +279,12 @@ final class MemberServer {
         return SLOT_PREFIX + id;
     }
 
-    private static List<String> slotsOfStandbys(Roster roster) {
-        return roster.listed().stream()
+    private static List<String> slotsFor(Roster roster) {
+        Stream<String> standbys = roster.listed().stream()
                 .map(CatalogueMember::id)
                 .filter(id -> !roster.isPrimary(id))
-                .map(MemberServer::slot)
-                .toList();
+                .map(MemberServer::slot);
+        return (roster.hasFailover() ? Stream.concat(standbys, Stream.of(REWIND_SLOT)) : standbys).toList();
     }
 
     /**

@@ -70,7 +70,10 @@ final class MemberVoter implements Closeable {
             throw new IOException("this member leaves the lead to another one, because its disk is slow");
         }
         return failoverClient.callRaft(
-                failover.roster().member(recipient).orElseThrow(() -> new IOException(recipient + " is not a member")),
+                failover.roster()
+                        .member(recipient)
+                        .map(failover::locate)
+                        .orElseThrow(() -> new IOException(recipient + " is not a member")),
                 kind,
                 message);
     }

@@ -106,7 +106,8 @@ final class PrimaryConnections {
         Roster roster = failover.roster();
         int term = roster.term().number();
         if (roster.primary().isPresent() && failover.follows(term)) {
-            Failover.Route route = new Failover.Route(term, roster.primary().get());
+            Failover.Route route =
+                    new Failover.Route(term, failover.locate(roster.primary().get()));
             forwardTo(route, TunnelRequest.Purpose.REPLICATION, own, standby, () -> failover.follows(term));
         }
     }

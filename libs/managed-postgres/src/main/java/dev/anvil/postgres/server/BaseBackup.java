@@ -18,6 +18,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import javax.net.SocketFactory;
 import org.postgresql.PGProperty;
 import org.postgresql.util.ServerErrorMessage;
@@ -42,10 +45,13 @@ public final class BaseBackup extends InputStream {
     private static final int READY = 'Z';
 
     private final DataInputStream messages;
+    private final LongFunction<Duration> pauseAfterBytes;
+    private long receivedBytes;
     private ByteBuffer unread = ByteBuffer.allocate(0);
     private boolean ended;
 
-    private BaseBackup(InputStream socket) {
+    private BaseBackup(InputStream socket, LongFunction<Duration> pauseAfterBytes) {
+        this.pauseAfterBytes = pauseAfterBytes;
         this.messages = new DataInputStream(new BufferedInputStream(socket, BUFFER_BYTES));
     }
 
@@ -54,17 +60,27 @@ public final class BaseBackup extends InputStream {
     }
 
     /** Copies the running server into a new folder, with the log that makes the copy consistent. */
-    static void copy(LocalServer server, Path target) throws IOException, SQLException {
-        run(server, "CHECKPOINT 'fast', WAL true", archive -> PostgresBinaries.unpackTar(archive, target));
+    static void copy(LocalServer server, Path target, Consumer<String> progress) throws IOException, SQLException {
+        try (ControlSession session = new ControlSession(server)) {
+            CopyPacer pacer = new CopyPacer(session.databaseBytes(), session::transactions, progress);
+            long began = System.nanoTime();
+            run(
+                    server,
+                    "CHECKPOINT 'fast', WAL true",
+                    bytes -> pacer.pauseAfter(bytes, Duration.ofNanos(System.nanoTime() - began)),
+                    archive -> PostgresBinaries.unpackTar(archive, target));
+        }
     }
 
     /** Makes the server read all of its files, and fails if a page is damaged. */
     public static void verify(LocalServer server, OptionalInt kibibytesPerSecond) throws IOException, SQLException {
         String rate = kibibytesPerSecond.isPresent() ? ", MAX_RATE " + kibibytesPerSecond.getAsInt() : "";
-        run(server, "CHECKPOINT 'fast', TARGET 'blackhole'" + rate, _ -> {});
+        run(server, "CHECKPOINT 'fast', TARGET 'blackhole'" + rate, _ -> Duration.ZERO, _ -> {});
     }
 
-    private static void run(LocalServer server, String options, ArchiveReader reader) throws IOException, SQLException {
+    private static void run(
+            LocalServer server, String options, LongFunction<Duration> pauseAfterBytes, ArchiveReader reader)
+            throws IOException, SQLException {
         Properties properties = LocalServer.forReplication();
         PGProperty.SOCKET_FACTORY.set(properties, GivenSocket.class.getName());
         // Unlike a plain socket, that of a channel ends a read when the thread is interrupted.
@@ -76,7 +92,7 @@ public final class BaseBackup extends InputStream {
             out.write(QUERY);
             out.writeInt(Integer.BYTES + command.length);
             out.write(command);
-            BaseBackup archive = new BaseBackup(socket.getInputStream());
+            BaseBackup archive = new BaseBackup(socket.getInputStream(), pauseAfterBytes);
             reader.read(archive);
             // The server reports damaged pages after the end of the archive.
             archive.transferTo(OutputStream.nullOutputStream());
@@ -110,6 +126,9 @@ public final class BaseBackup extends InputStream {
             }
             if (type == COPY_DATA && body[0] == ARCHIVE_DATA) {
                 unread = ByteBuffer.wrap(body).position(1);
+                receivedBytes += body.length;
+                // An interrupt ends the pause, and then the next read of the socket.
+                LockSupport.parkNanos(pauseAfterBytes.apply(receivedBytes).toNanos());
             }
             ended = type == READY;
         }

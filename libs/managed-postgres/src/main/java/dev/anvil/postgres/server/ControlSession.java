@@ -14,6 +14,8 @@ public final class ControlSession implements AutoCloseable {
     /** The positions in the log that a connected standby has reported; zero before its first report. */
     public record Progress(long flushed, long replayed, boolean streaming, boolean inQuorum) {}
 
+    static final int SEGMENT_BYTES = 16 << 20;
+
     private final Connection connection;
     private final JdbcClient jdbc;
 
@@ -97,6 +99,49 @@ public final class ControlSession implements AutoCloseable {
                 where wanted not in (select slot_name from pg_replication_slots)""", slots);
     }
 
+    /** Moves a slot, if it exists, to the last checkpoint once a confirming standby has that. */
+    public void advanceToReplicatedCheckpoint(String slot) {
+        execute("""
+                select pg_replication_slot_advance(slot_name, checkpoint_lsn)
+                from pg_replication_slots, pg_control_checkpoint()
+                where slot_name = ? and wal_status in ('reserved', 'extended') and restart_lsn < checkpoint_lsn
+                  and checkpoint_lsn < (select max(flush_lsn) from pg_stat_replication where sync_priority > 0)
+                """, slot);
+    }
+
+    /** Returns the names that the segments from this position on have on the timeline of this primary. */
+    List<String> segmentsFrom(long position) {
+        return jdbc.sql("select pg_walfile_name('0/0'::pg_lsn + start) from generate_series(?, ?, ?) start")
+                .params(position - position % SEGMENT_BYTES, flushed() - 1, SEGMENT_BYTES)
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+
+    /** The first eight digits in the name of a segment are its timeline, which may be an earlier one. */
+    public boolean hasLogFrom(long position) {
+        return jdbc.sql("""
+                select not exists (select substr(name, 9) from unnest(string_to_array(?, ',')) name
+                                   except select substr(name, 9) from pg_ls_waldir())
+                """)
+                .param(String.join(",", segmentsFrom(position)))
+                .query(Boolean.class)
+                .single();
+    }
+
+    byte[] read(String file, long offset, long length) {
+        return jdbc.sql("select pg_read_binary_file(?, ?, ?, false)")
+                .params(file, offset, length)
+                .query((row, _) -> row.getBytes(1))
+                .single();
+    }
+
+    /** Counts the reads and writes of the catalogue. */
+    long transactions() {
+        return jdbc.sql("select sum(xact_commit)::bigint from pg_stat_database where datname <> 'postgres'")
+                .query(Long.class)
+                .single();
+    }
+
     public String synchronousNames() {
         return jdbc.sql("show synchronous_standby_names").query(String.class).single();
     }
@@ -111,7 +156,7 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /** Returns whether the standby has replayed the log that it had at its start, and has no connection for more. */
-    boolean waitsForLog() {
+    public boolean waitsForLog() {
         return isTrue("""
                 exists (select from pg_stat_activity
                         where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval')""");

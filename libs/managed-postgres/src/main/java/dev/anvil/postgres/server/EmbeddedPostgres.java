@@ -39,12 +39,15 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     /**
      * The superuser has no password, so no session can run programs or write files. Our user gets only what standbys,
-     * failovers, moves and further regions need. Each line is a transaction.
+     * failovers, moves and further regions need. It can read files only in the data of the server, as a rewind does.
+     * Each line is a transaction.
      */
     private static final String SETUP = """
             create user %1$s createdb replication password '%2$s'
             grant pg_monitor, pg_checkpoint, pg_signal_backend, pg_signal_autovacuum_worker to %1$s
             grant execute on function pg_promote, pg_switch_wal to %1$s
+            grant execute on function pg_ls_dir(text, bool, bool), pg_stat_file(text, bool) to %1$s
+            grant execute on function pg_read_binary_file(text), pg_read_binary_file(text, int8, int8, bool) to %1$s
             grant set on parameter deadlock_timeout to %1$s
             alter database postgres owner to %1$s
             create database %3$s owner %1$s strategy = file_copy

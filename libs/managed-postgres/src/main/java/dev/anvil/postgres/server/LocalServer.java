@@ -55,6 +55,12 @@ public record LocalServer(int port, String password) {
                 "jdbc:postgresql://" + EmbeddedPostgres.LOCALHOST + ":" + port + "/" + database, properties);
     }
 
+    /** Returns the address for PostgreSQL's own programs, which find the password in their environment. */
+    static String connectionString(int port) {
+        return "host=" + EmbeddedPostgres.LOCALHOST + " port=" + port + " user=" + EmbeddedPostgres.USER
+                + " sslmode=disable require_auth=scram-sha-256";
+    }
+
     /** Returns the properties of a connection that accepts the commands of the replication protocol. */
     static Properties forReplication() {
         Properties properties = new Properties();

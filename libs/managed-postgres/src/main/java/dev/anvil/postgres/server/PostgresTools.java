@@ -4,6 +4,7 @@ import dev.anvil.model.DurableFile;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.nativecode.Sandbox;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -117,6 +119,18 @@ public final class PostgresTools {
                 : this;
     }
 
+    public boolean has(String program) {
+        return find(program).isPresent();
+    }
+
+    /** Packages have all programs. A build from source lacks pg_rewind, which may be installed beside its cache. */
+    private Optional<Path> find(String program) {
+        return Stream.of(home, home.resolveSibling("tools/postgresql-" + PostgresBinaries.MAJOR))
+                .map(root -> root.resolve("bin").resolve(program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
     public PostgresFolder folder() {
         return folder;
     }
@@ -203,12 +217,25 @@ public final class PostgresTools {
     /** Executes a command of {@code pg_ctl}, and waits until it has taken effect. */
     void control(Duration limit, String... command) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(command));
-        arguments.addAll(List.of("-D", folder.data().toString(), "-w", "-t", String.valueOf(limit.toSeconds())));
-        run(limit, "", "pg_ctl", arguments.toArray(String[]::new));
+        arguments.addAll(List.of(
+                "-D",
+                folder.data().toString(),
+                "-w",
+                "-t",
+                String.valueOf(Duration.ofDays(30).toSeconds())));
+        // A replay updates this file as it advances.
+        File controlFile = folder.data().resolve("global/pg_control").toFile();
+        run(limit, controlFile::lastModified, "", "pg_ctl", arguments.toArray(String[]::new));
     }
 
     /** Runs a program to its end. Its output is written to the log, and the end of it is included in the exception. */
     void run(Duration limit, String input, String program, String... arguments)
+            throws IOException, InterruptedException {
+        run(limit, () -> 0, input, program, arguments);
+    }
+
+    /** @param progress the limit begins anew if this value has changed within it */
+    void run(Duration limit, LongSupplier progress, String input, String program, String... arguments)
             throws IOException, InterruptedException {
         Path log = folder.log();
         List<String> command = new ArrayList<>(prefix);
@@ -216,7 +243,9 @@ public final class PostgresTools {
         if (confined) {
             command.addAll(sandbox);
         }
-        command.add(home.resolve("bin").resolve(program).toString());
+        command.add(find(program)
+                .orElseThrow(() -> new IOException(program + " is missing in " + home))
+                .toString());
         command.addAll(List.of(arguments));
         long before = Files.exists(log) ? Files.size(log) : 0;
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -232,7 +261,11 @@ public final class PostgresTools {
         }
         boolean finished = false;
         try {
-            finished = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
+            long seen;
+            do {
+                seen = progress.getAsLong();
+                finished = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
+            } while (!finished && progress.getAsLong() != seen);
         } finally {
             if (!finished) {
                 // Otherwise a server whose start was interrupted could appear later, without supervision.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -21,7 +22,7 @@ import org.springframework.util.FileSystemUtils;
  * </pre>
  */
 public final class Standby {
-    /** After a crash or a long copy, the replay must not be interrupted on a slow disk. */
+    /** A replay has no deadline while it advances, and is given up when it has stood still for this long. */
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
 
     /** A short wait is a part of a failover, and a long one should not keep the server busy. */
@@ -40,11 +41,10 @@ public final class Standby {
     public record Upstream(int port, String slot, String name, Duration retry) {
         private String settings() {
             return """
-                    primary_conninfo = 'host=%s port=%d user=%s sslmode=disable require_auth=scram-sha-256 \
-                    application_name=%s'
+                    primary_conninfo = '%s application_name=%s'
                     primary_slot_name = '%s'
                     wal_retrieve_retry_interval = %dms
-                    """.formatted(EmbeddedPostgres.LOCALHOST, port, EmbeddedPostgres.USER, name, slot, retry.toMillis());
+                    """.formatted(LocalServer.connectionString(port), name, slot, retry.toMillis());
         }
     }
 
@@ -86,14 +86,19 @@ public final class Standby {
      *
      * @param addedFiles their contents by their names; they appear together with the data
      */
-    public static void copy(LocalServer primary, PostgresTools target, Room room, Map<String, String> addedFiles)
+    public static void copy(
+            LocalServer primary,
+            PostgresTools target,
+            Room room,
+            Map<String, String> addedFiles,
+            Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         Path unfinished = target.folder().unfinished();
         FileSystemUtils.deleteRecursively(unfinished);
         room.make();
         try {
             PostgresFolder.createPrivate(unfinished);
-            BaseBackup.copy(primary, unfinished);
+            BaseBackup.copy(primary, unfinished, progress);
             for (Map.Entry<String, String> file : addedFiles.entrySet()) {
                 Files.writeString(unfinished.resolve(file.getKey()), file.getValue());
             }
@@ -116,13 +121,13 @@ public final class Standby {
     /** Disconnects the server from its primary, and returns when it has replayed all that it has. */
     public void awaitEndOfLog(ControlSession session) throws IOException, InterruptedException {
         configure(Optional.empty());
-        await(session::waitsForLog, "the replay of the log");
+        await(session::waitsForLog, session, "the replay of the log");
     }
 
     /** Returns when the server is a primary. */
     public void promote(ControlSession session) throws IOException, InterruptedException {
         session.beginPromotion();
-        await(session::isPrimary, "the promotion");
+        await(session::isPrimary, session, "the promotion");
     }
 
     private void configure(Optional<Upstream> wanted) throws IOException, InterruptedException {
@@ -138,12 +143,19 @@ public final class Standby {
                 + upstream.map(Upstream::settings).orElse("");
     }
 
-    private static void await(BooleanSupplier condition, String activity) throws IOException, InterruptedException {
+    private static void await(BooleanSupplier condition, ControlSession session, String activity)
+            throws IOException, InterruptedException {
         long began = System.nanoTime();
+        long replayed = 0;
         while (!condition.getAsBoolean()) {
             Duration waited = Duration.ofNanos(System.nanoTime() - began);
             if (waited.compareTo(REPLAY_TIMEOUT) > 0) {
-                throw new IOException(activity + " did not end within " + REPLAY_TIMEOUT.toMinutes() + " minutes");
+                long before = replayed;
+                replayed = session.replayed();
+                if (replayed == before) {
+                    throw new IOException(activity + " has stood still for " + REPLAY_TIMEOUT.toMinutes() + " minutes");
+                }
+                began = System.nanoTime();
             }
             Thread.sleep(Math.clamp(waited.toMillis() / POLLS_PER_WAITED_TIME, MIN_POLL_MILLIS, MAX_POLL_MILLIS));
         }

@@ -17,7 +17,7 @@ public final class StandbyHealth {
 
     public static final Duration SPIN_UP = Duration.ofSeconds(20);
 
-    /** After this time without progress, a standby on a drive is replaced. Failover has the limit for members. */
+    /** After this time without progress, a standby on a drive is replaced, and that of a member is restarted. */
     public static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     static final Duration MAX_REPLAY_PAUSE = Duration.ofMinutes(5);

@@ -9,8 +9,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
+import dev.anvil.failover.CopyReason;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.postgres.server.BaseBackup;
+import dev.anvil.postgres.server.EmbeddedPostgres;
+import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresTools;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.NodeState;
@@ -27,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -171,6 +176,106 @@ class CatalogueNodeIT {
     }
 
     @Test
+    void aFormerPrimaryIsRewoundAlthoughBothSidesHaveWrittenCheckpoints() throws Exception {
+        TestNode former = diverge();
+        Object created = dataCreated(former);
+        outrunKeptLog(server(primary()));
+
+        former.start();
+
+        awaitHealth();
+        assertThat(dataCreated(former)).isEqualTo(created);
+        LocalServer rewound = server(former);
+        assertThat(rewound.query("select to_regclass('unconfirmed')")).isEmpty();
+        BaseBackup.verify(rewound, OptionalInt.empty());
+        writers.forEach(BackgroundTask::stop);
+        String digest = "select md5(string_agg(id::text, '' order by id)) from written";
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(rewound.query(EmbeddedPostgres.REGIONAL, digest))
+                        .contains(primary().sql(digest).getFirst()));
+        startWriter(former);
+    }
+
+    @Test
+    void anInterruptedRewindLeavesNoDataAndIsFollowedByACopy() throws Exception {
+        TestNode former = diverge();
+        Object created = dataCreated(former);
+        former.start();
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> Files.readString(former.postgres().log()).contains("need to copy"));
+
+        former.close();
+
+        assertThat(former.postgres().data()).doesNotExist();
+        former.start();
+        awaitHealth();
+        assertThat(dataCreated(former)).isNotEqualTo(created);
+    }
+
+    @Test
+    void aMemberWhoseLogIsGoneIsCopiedAndSaysWhy() throws Exception {
+        TestNode primary = primary();
+        TestNode away = nodes.get((nodes.indexOf(primary) + 1) % Roster.SIZE);
+        away.close();
+        primary.sql("create table filler as select repeat('x', 1000) from generate_series(1, 200000)");
+        primary.sql("checkpoint");
+        primary.sql("select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active");
+        outrunKeptLog(server(primary));
+
+        away.start();
+
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(primary.copies().unreadyMembers())
+                        .anyMatch(member -> member.note().contains(CopyReason.LOG_REMOVED.text())));
+    }
+
+    /** Returns a stopped primary with a commit and checkpoints that its successor lacks. */
+    private TestNode diverge() throws Exception {
+        TestNode former = primary();
+        List<TestNode> others =
+                nodes.stream().filter(node -> !node.equals(former)).toList();
+        LocalServer server = server(former);
+        writeSegments(server);
+        awaitHealth();
+        for (TestNode other : others) {
+            other.close();
+        }
+        var _ = server.query("set synchronous_commit = local; create table unconfirmed ()");
+        var _ = server.query("checkpoint");
+        former.close();
+        for (TestNode other : others) {
+            other.start();
+        }
+        awaitWrites();
+        return former;
+    }
+
+    private static void outrunKeptLog(LocalServer primary) throws SQLException {
+        writeSegments(primary);
+        var _ = primary.query("checkpoint");
+    }
+
+    /** Writes more than a server keeps without a slot. */
+    private static void writeSegments(LocalServer primary) throws SQLException {
+        for (int segment = 0; segment < 10; segment++) {
+            var _ = primary.query("select pg_logical_emit_message(false, 'test', ''::text), pg_switch_wal()");
+        }
+    }
+
+    /** Bypasses the lease and the routing. */
+    private static LocalServer server(TestNode node) throws IOException {
+        String port = Files.readAllLines(node.postgres().data().resolve("postmaster.pid"))
+                .get(3);
+        return new LocalServer(Integer.parseInt(port), TestNode.PASSWORD);
+    }
+
+    private static Object dataCreated(TestNode node) throws IOException {
+        return Files.getAttribute(node.postgres().data(), "creationTime");
+    }
+
+    @Test
     void aStopWarnsOnlyIfTheCatalogueNeedsTheNode() throws Exception {
         TestNode primary = primary();
         List<TestNode> standbys =
@@ -263,9 +368,13 @@ class CatalogueNodeIT {
 
     private TestNode join() throws IOException, InterruptedException {
         TestNode node = new TestNode(root.resolve("node" + nodes.size()), nodes).start();
+        startWriter(node);
+        return node;
+    }
+
+    private void startWriter(TestNode node) {
         writers.add(new BackgroundTask("writer", () -> write(node)));
         writers.getLast().start();
-        return node;
     }
 
     private Duration write(TestNode node) throws InterruptedException {

@@ -88,6 +88,8 @@ class EmbeddedPostgresIT {
             LocalServer control = new LocalServer(server.port(), PASSWORD);
             assertThat(control.query("select pg_switch_wal()")).isPresent();
             assertThatThrownBy(() -> control.query("select pg_promote()")).hasMessageContaining("not in progress");
+            assertThatThrownBy(() -> control.query("select pg_read_binary_file('../port')"))
+                    .hasMessageContaining("below the data directory");
             run(url, "create table kept(it text)");
             run(url, "insert into kept values ('yes')");
         }
