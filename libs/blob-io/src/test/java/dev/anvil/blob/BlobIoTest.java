@@ -199,6 +199,7 @@ final class BlobIoTest extends OnFakeDrives {
 
     @Test
     void unresponsiveDriveIsReplacedByParityAndAvoidedForAWhile() throws IOException {
+        io = hedgingAfter(Duration.ofSeconds(1));
         List<DriveId> six = drives.add(6);
         byte[] body = bytes(40 * UNIT);
         BlobLayout blob = write(FOUR_TWO, six, body);
@@ -213,6 +214,7 @@ final class BlobIoTest extends OnFakeDrives {
     @RunsIn(Level.CI)
     @Test
     void readFailsAfterTheTimeoutIfTooManyDrivesAreUnresponsive() throws IOException {
+        io = hedgingAfter(Duration.ofMillis(100));
         List<DriveId> two = drives.add(2);
         byte[] body = bytes(100);
         BlobLayout blob = write(RedundancyScheme.copies(2), two, body);
@@ -223,15 +225,17 @@ final class BlobIoTest extends OnFakeDrives {
 
     @Test
     void absentDrivesHaveAShorterTimeout() throws IOException {
+        io = hedgingAfter(Duration.ofMillis(100));
         List<DriveId> two = drives.add(2);
         BlobLayout blob = write(RedundancyScheme.copies(2), two, bytes(100));
         two.forEach(drive -> drives.get(drive).trouble = Trouble.SILENT);
         two.forEach(drive -> drives.get(drive).promising = false);
-        assertThat(timeToFail(blob)).isLessThan(SETTINGS.readTimeout().dividedBy(2));
+        assertThat(timeToFail(blob)).isLessThan(READ_TIMEOUT.dividedBy(2));
     }
 
     @Test
     void waitingReadEndsWhenItsDrivesBecomeAbsent() throws Exception {
+        io = hedgingAfter(Duration.ofMillis(100));
         List<DriveId> six = drives.add(6);
         BlobLayout blob = write(FOUR_TWO, six, bytes(10 * UNIT));
         List<DriveId> gone = six.subList(1, 4);
@@ -240,7 +244,7 @@ final class BlobIoTest extends OnFakeDrives {
             await().until(() -> gone.stream().allMatch(drive -> drives.get(drive).reads > 0));
             gone.forEach(drive -> drives.get(drive).promising = false);
         });
-        assertThat(timeToFail(blob)).isLessThan(SETTINGS.readTimeout().dividedBy(2));
+        assertThat(timeToFail(blob)).isLessThan(READ_TIMEOUT.dividedBy(2));
         membership.join();
         assertThat(damages).hasSize(3).extracting(ShardDamage::failure).containsOnly(ShardFailure.UNREACHABLE);
     }

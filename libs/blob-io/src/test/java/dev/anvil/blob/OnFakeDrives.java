@@ -27,24 +27,31 @@ abstract class OnFakeDrives {
     static final int UNIT = 4096;
     static final int SMALL = 1024;
     static final InstantSource CLOCK = InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
-    static final BlobIoSettings SETTINGS = new BlobIoSettings(
-            UNIT,
-            SMALL,
-            Duration.ofMillis(100),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(30),
-            Duration.ofMillis(50),
-            Duration.ofSeconds(5),
-            Duration.ofMillis(200),
-            Duration.ofMillis(100),
-            Duration.ofMillis(100),
-            2);
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
     final FakeDrives drives = new FakeDrives();
     final BufferPool buffers = new BufferPool(1 << 20);
-    final BlobIo io = new BlobIo(drives, ErasureCoding.choose(CodingKernelType.AUTO), SETTINGS, buffers, CLOCK);
     final List<ShardDamage> damages = new ArrayList<>();
     final Random random = Seed.random();
+
+    /** With hedged reads, a pause of the machine would change which drives are read. */
+    BlobIo io = hedgingAfter(Duration.ofHours(1));
+
+    final BlobIo hedgingAfter(Duration delay) {
+        BlobIoSettings settings = new BlobIoSettings(
+                UNIT,
+                SMALL,
+                Duration.ofMillis(100),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(30),
+                Duration.ofMillis(50),
+                READ_TIMEOUT,
+                Duration.ofMillis(200),
+                delay,
+                delay,
+                2);
+        return new BlobIo(drives, ErasureCoding.choose(CodingKernelType.AUTO), settings, buffers, CLOCK);
+    }
 
     @AfterEach
     void assertAllUnitsReleased() {

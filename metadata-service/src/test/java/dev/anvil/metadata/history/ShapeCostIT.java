@@ -53,6 +53,10 @@ class ShapeCostIT {
 
     private static Map<String, Long> pagesByRequest(int rows) {
         try (RegionalCatalogue catalogue = new RegionalCatalogue()) {
+            // The snapshot of an automatic analysis would keep the vacuum below from removing dead rows.
+            catalogue.database.update(catalogue.database.value(String.class, """
+        select string_agg(format('alter table %I set (autovacuum_enabled = off)', relname), ';') from pg_class
+        where relnamespace = 'public'::regnamespace and relkind = 'r'"""));
             String numberedKey = "'f/' || lpad(i::text, 8, '0')";
             Map<String, BucketId> shapes = new TreeMap<>(Map.of(
                     "folder", fill(catalogue, Versioning.OFF, numberedKey + ", true, false", rows),

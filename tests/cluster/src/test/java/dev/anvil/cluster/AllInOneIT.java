@@ -1,6 +1,7 @@
 package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cluster.peer.OperatorChanges;
 import dev.anvil.runtime.metric.KnownMetric;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.sql.Connection;
@@ -173,7 +175,7 @@ class AllInOneIT extends EndToEndChecks {
     }
 
     @Test
-    void encryptedObjectsAreNotStoredInPlainText() throws IOException {
+    void encryptedObjectsAreNotStoredInPlainText() {
         String secret = "encrypted text: " + UUID.randomUUID();
         String open = "plain text: " + UUID.randomUUID();
         try (S3Client s3 = suite.client(suite.s3Endpoint(), suite.keys(), suite.region())) {
@@ -183,8 +185,11 @@ class AllInOneIT extends EndToEndChecks {
                     RequestBody.fromString(secret));
             s3.putObject(b -> b.bucket("at-rest").key("open"), RequestBody.fromString(open));
         }
-        assertThat(isStoredOnADrive(open)).isTrue();
-        assertThat(isStoredOnADrive(secret)).isFalse();
+        // The compaction after other tests can remove a segment that the search has listed.
+        await().ignoreException(NoSuchFileException.class).until(() -> {
+            assertThat(isStoredOnADrive(secret)).isFalse();
+            return isStoredOnADrive(open);
+        });
     }
 
     @Test

@@ -400,8 +400,11 @@ class FaultyDrivesIT {
 
     /** Waits until every drive has completed a scrub that started after this call. */
     private static void awaitScrub() {
-        long now = System.currentTimeMillis();
-        Waiting.until("every drive was scrubbed", REPAIRED, () -> states.areScrubbedSince(now));
+        // Drives report only the end of a scrub, and the first one may have passed the damaged places already.
+        for (int scrub = 0; scrub < 2; scrub++) {
+            long now = System.currentTimeMillis();
+            Waiting.until("every drive was scrubbed", REPAIRED, () -> states.areScrubbedSince(now));
+        }
     }
 
     /** The shards of a destroyed segment are unknown after a start, so that only the next audit misses them. */

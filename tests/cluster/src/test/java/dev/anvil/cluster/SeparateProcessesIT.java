@@ -1,6 +1,7 @@
 package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -43,11 +44,13 @@ class SeparateProcessesIT extends EndToEndChecks {
         String count = "grpc_server_seconds_count";
         int gets = 50;
         try (S3Client s3 = suite.client();
+                Meters gateway = new Meters(suite);
                 Meters catalogue = suite.meters(ServiceKind.METADATA);
                 Meters drives = suite.meters(ServiceKind.STORAGE)) {
             s3.createBucket(b -> b.bucket("one-call"));
             s3.putObject(b -> b.bucket("one-call").key("k"), RequestBody.fromBytes(new byte[4_096]));
             double lookUps = catalogue.sum(count, "\"LookUpObject\"");
+            double hedgedBefore = gateway.sum("anvil_blob_reads_hedged_total", "");
             double reads = drives.sum(count, "\"ReadShard\"");
             for (int i = 0; i < gets; i++) {
                 assertThat(s3.getObjectAsBytes(b -> b.bucket("one-call").key("k"))
@@ -56,7 +59,10 @@ class SeparateProcessesIT extends EndToEndChecks {
             }
             assertThat(catalogue.sum(count, "\"LookUpObject\"") - lookUps).isEqualTo(gets);
             // On a busy machine a slow read is repeated at another drive.
-            assertThat(drives.sum(count, "\"ReadShard\"") - reads).isBetween((double) gets, gets + 3.0);
+            double hedged = gateway.sum("anvil_blob_reads_hedged_total", "") - hedgedBefore;
+            // A drive counts a call only after it has sent the unit.
+            await().untilAsserted(() ->
+                    assertThat(drives.sum(count, "\"ReadShard\"") - reads).isBetween((double) gets, gets + hedged));
         }
     }
 }
