@@ -169,7 +169,11 @@ final class BackupRows implements AutoCloseable {
                 select coalesce(array_agg(drive), '{}')::text, coalesce(min(spare), 0)
                 from (
                     select drive, min(cardinality(drives) - data) as spare
-                    from blob, drives_in(placement) as drives, unnest(drives) as drive where refs > 0 group by drive
+                    from blob, lateral (
+                        -- The planner inlines slots_of. A call of drives_in for each blob would be many times slower.
+                        select array_remove(array_agg(drive_id), '00000000-0000-0000-0000-000000000000') as drives
+                        from slots_of(blob_id, placement)) as slots, unnest(drives) as drive
+                    where refs > 0 group by drive
                 ) as used""", (row, _) -> new Object[] {row.getString(1), row.getInt(2), name.value()})
                 .getFirst();
         session.update("update backup set drives = ?::uuid[], spare_shards = ? where name = ?", values);
