@@ -36,7 +36,6 @@ import picocli.CommandLine.Command;
 /** The root command. Prints the help if called without a subcommand. */
 @Command(
         name = "anvil",
-        mixinStandardHelpOptions = true,
         versionProvider = VersionCommand.class,
         description = "Anvil is an S3-compatible object store with erasure coding.",
         synopsisSubcommandLabel = "COMMAND",

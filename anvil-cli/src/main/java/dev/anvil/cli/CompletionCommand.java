@@ -10,7 +10,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = "Print a completion script for bash and zsh.",
-        mixinStandardHelpOptions = true,
         footer = {"", "In ~/.bashrc or ~/.zshrc:", "  source <(anvil completion)"})
 public final class CompletionCommand implements Callable<Integer> {
     @Spec

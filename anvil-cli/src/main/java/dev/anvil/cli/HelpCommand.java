@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Unlike the help command of picocli, this one follows more than one word. */
-@Command(name = "help", description = "Show the help of a command.", mixinStandardHelpOptions = true)
+@Command(name = "help", description = "Show the help of a command.")
 final class HelpCommand implements Runnable {
     @Parameters(paramLabel = "COMMAND", description = "The words of the command, such as `admin drives`.")
     private List<String> words = List.of();

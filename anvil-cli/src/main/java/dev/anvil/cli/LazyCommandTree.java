@@ -24,7 +24,7 @@ final class LazyCommandTree {
                 ? Optional.empty()
                 : subcommand(command, arguments.getFirst());
         if (named.isEmpty()) {
-            return new CommandLine(command);
+            return withHelpOptions(new CommandLine(command));
         }
         Command group = command.getAnnotation(Command.class);
         return new CommandLine(CommandSpec.wrapWithoutInspection(command)
@@ -33,7 +33,20 @@ final class LazyCommandTree {
                 .addSubcommand(
                         named.get() instanceof Class<?> type
                                 ? of(type, arguments.subList(1, arguments.size()))
-                                : new CommandLine(named.get()));
+                                : withHelpOptions(new CommandLine(named.get())));
+    }
+
+    /**
+     * Gives a command and its subcommands the options for help and version. They are wrapped in another mixin, because
+     * picocli expects its own before the parameters of a method, and would pass the wrong arguments.
+     */
+    private static CommandLine withHelpOptions(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        if (spec.findOption("--help") == null) {
+            spec.addMixin("help", CommandSpec.create().mixinStandardHelpOptions(true));
+        }
+        command.getSubcommands().values().forEach(LazyCommandTree::withHelpOptions);
+        return command;
     }
 
     private static Optional<AnnotatedElement> subcommand(Class<?> group, String name) {

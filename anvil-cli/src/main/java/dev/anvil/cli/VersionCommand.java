@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** The version, which the build writes into the jar. {@code anvil version} and {@code anvil --version} print it. */
-@Command(name = "version", description = "Print the version.", mixinStandardHelpOptions = true)
+@Command(name = "version", description = "Print the version.")
 final class VersionCommand implements IVersionProvider, Runnable {
     @Spec
     private @Nullable CommandSpec spec;

@@ -24,10 +24,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "buckets",
         aliases = "bucket",
-        description = "Manage the buckets of all tenants, with quotas and usage.",
-        mixinStandardHelpOptions = true)
+        description = "Manage the buckets of all tenants, with quotas and usage.")
 final class AdminBucketCommands {
-    @Command(name = "create", description = "Create a bucket for a tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a bucket for a tenant.")
     int create(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -49,11 +48,7 @@ final class AdminBucketCommands {
                 bucket -> "bucket " + bucket.getName() + " of tenant " + bucket.getTenantName() + " created");
     }
 
-    @Command(
-            name = "list",
-            aliases = "ls",
-            description = "List the buckets of all tenants.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", aliases = "ls", description = "List the buckets of all tenants.")
     int list(
             @Mixin AdminCommandMixin admin,
             @Option(
@@ -82,10 +77,7 @@ final class AdminBucketCommands {
 
     private record BucketWithUsage(Bucket bucket, Usage usage) {}
 
-    @Command(
-            name = "show",
-            description = "Show a bucket with its settings, quota and usage.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a bucket with its settings, quota and usage.")
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String bucketName = name.value();
         return admin.run(
@@ -121,7 +113,7 @@ final class AdminBucketCommands {
                         : String.join(", ", new TreeMap<>(bucket.getSettingsMap()).keySet()));
     }
 
-    @Command(name = "update", description = "Change the quota of a bucket.", mixinStandardHelpOptions = true)
+    @Command(name = "update", description = "Change the quota of a bucket.")
     int update(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -145,8 +137,7 @@ final class AdminBucketCommands {
 
     @Command(
             name = "set-public-access",
-            description = "Allow everyone to list any tenant's bucket and read its objects, by its bucket policy.",
-            mixinStandardHelpOptions = true)
+            description = "Allow everyone to list any tenant's bucket and read its objects, by its bucket policy.")
     int setPublicAccess(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -167,8 +158,7 @@ final class AdminBucketCommands {
 
     @Command(
             name = "delete-policy",
-            description = "Delete the policy of any tenant's bucket, for example one that locks its users out.",
-            mixinStandardHelpOptions = true)
+            description = "Delete the policy of any tenant's bucket, for example one that locks its users out.")
     int deletePolicy(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String bucket = name.value();
         return admin.run(
@@ -182,10 +172,7 @@ final class AdminBucketCommands {
                 _ -> "deleted the policy of bucket " + bucket);
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a bucket of any tenant. It must be empty.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a bucket of any tenant. It must be empty.")
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String bucket = name.value();
         return admin.delete(

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
         name = "admin",
         description =
                 "Manage nodes, drives, tenants, quotas, replications, notifications, regions and background tasks.",
-        mixinStandardHelpOptions = true,
         modelTransformer = SubcommandOrder.class,
         footer = {
             "",

@@ -25,10 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The receivers of alerts and the mutes are stored settings, with the types {@code alert} and {@code mute}. */
-@Command(
-        name = "alerts",
-        description = "Show the problems of the store, and have them sent by webhook or mail.",
-        mixinStandardHelpOptions = true)
+@Command(name = "alerts", description = "Show the problems of the store, and have them sent by webhook or mail.")
 public final class AlertCommands {
     private static final String RECEIVER = "alert/";
     private static final String MUTE = "mute/";
@@ -80,10 +77,7 @@ public final class AlertCommands {
         }
     }
 
-    @Command(
-            name = "show",
-            description = "Show the present problems and notices. Exit with 3 if there is a problem.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show the present problems and notices. Exit with 3 if there is a problem.")
     int show(@Mixin AdminCommandMixin admin) {
         List<Finding> findings = admin.send(StoreHealth::findings);
         int _ = admin.show(findings, AlertCommands::findingsText);
@@ -106,7 +100,6 @@ public final class AlertCommands {
     @Command(
             name = "add",
             description = "Send a test to a webhook or mailbox, and then add or replace it as a receiver.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "Examples:",
@@ -147,8 +140,7 @@ public final class AlertCommands {
 
     @Command(
             name = "list",
-            description = "List the receivers and the mutes. A receiver in ANVIL_ALERT_URL is not included.",
-            mixinStandardHelpOptions = true)
+            description = "List the receivers and the mutes. A receiver in ANVIL_ALERT_URL is not included.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server ->
@@ -163,7 +155,7 @@ public final class AlertCommands {
                 GatewaySettingCommands::text);
     }
 
-    @Command(name = "test", description = "Send a test message.", mixinStandardHelpOptions = true)
+    @Command(name = "test", description = "Send a test message.")
     int test(
             @Mixin AdminCommandMixin admin,
             @Parameters(arity = "0..1", paramLabel = "NAME", description = "The receiver. Default: all.") @Nullable
@@ -177,7 +169,7 @@ public final class AlertCommands {
                 receivers -> "the test was accepted by " + String.join(", ", receivers));
     }
 
-    @Command(name = "remove", aliases = "delete", description = "Remove a receiver.", mixinStandardHelpOptions = true)
+    @Command(name = "remove", aliases = "delete", description = "Remove a receiver.")
     int remove(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The receiver.") String name) {
@@ -192,8 +184,7 @@ public final class AlertCommands {
 
     @Command(
             name = "mute",
-            description = "Treat a kind of problem as a notice, which is not sent and does not fail a check.",
-            mixinStandardHelpOptions = true)
+            description = "Treat a kind of problem as a notice, which is not sent and does not fail a check.")
     int mute(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "KIND", description = "The kind, as `anvil alerts show` prints it.") String kind,
@@ -216,7 +207,7 @@ public final class AlertCommands {
                 _ -> "muted " + kind + " until " + until);
     }
 
-    @Command(name = "unmute", description = "End a mute.", mixinStandardHelpOptions = true)
+    @Command(name = "unmute", description = "End a mute.")
     int unmute(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "KIND", description = "The muted kind.") String kind) {

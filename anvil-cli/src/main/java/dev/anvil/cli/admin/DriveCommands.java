@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
         name = "drives",
         aliases = "drive",
         description = "Add, replace and remove disks while the store runs.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
@@ -123,10 +122,7 @@ final class DriveCommands {
                 .toList();
     }
 
-    @Command(
-            name = "list",
-            description = "List the drives of all nodes, and the lost ones.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the drives of all nodes, and the lost ones.")
     int list(@Mixin AdminCommandMixin admin, @Mixin NodeFilter filter) {
         return admin.run(filter::drives, drives -> {
             Table table = new Table("NODE", "PATH", "DEVICE", "STATE", "USED", "FREE", "ID", "PROBLEM");
@@ -148,8 +144,7 @@ final class DriveCommands {
 
     @Command(
             name = "add",
-            description = "Use empty disks as drives, or return a released or draining drive to service.",
-            mixinStandardHelpOptions = true)
+            description = "Use empty disks as drives, or return a released or draining drive to service.")
     int add(
             @Mixin AdminCommandMixin admin,
             @Mixin NodeFilter filter,
@@ -224,8 +219,7 @@ final class DriveCommands {
     @Command(
             name = "replace",
             description = "Release a drive, so that an empty disk can be mounted in its place. With NEW_PATH, move its"
-                    + " data to that disk instead, which keeps the redundancy.",
-            mixinStandardHelpOptions = true)
+                    + " data to that disk instead, which keeps the redundancy.")
     int replace(
             @Mixin AdminCommandMixin admin,
             @Mixin NodeFilter filter,
@@ -273,8 +267,7 @@ final class DriveCommands {
 
     @Command(
             name = "remove",
-            description = "Move all data off a drive, and remove it for good. Says what that costs, and asks.",
-            mixinStandardHelpOptions = true)
+            description = "Move all data off a drive, and remove it for good. Says what that costs, and asks.")
     int remove(
             @Mixin AdminCommandMixin admin,
             @Mixin NodeFilter filter,

@@ -12,18 +12,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for the webhooks and brokers that receive notifications. */
-@Command(
-        name = "events",
-        description = "Show how far webhooks and brokers are behind, and send refused events again.",
-        mixinStandardHelpOptions = true)
+@Command(name = "events", description = "Show how far webhooks and brokers are behind, and send refused events again.")
 final class EventTargetCommands {
     private static final String TARGET = "The name of its setting, such as webhook/shop.";
     private static final String BUCKET = "Only the events of this bucket.";
 
-    @Command(
-            name = "status",
-            description = "List the targets to which buckets are subscribed.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "List the targets to which buckets are subscribed.")
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.notifications()
@@ -43,10 +37,7 @@ final class EventTargetCommands {
                 });
     }
 
-    @Command(
-            name = "refused",
-            description = "List the newest events that a target has refused.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "refused", description = "List the newest events that a target has refused.")
     int refused(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "TARGET", description = TARGET) String target,
@@ -70,10 +61,7 @@ final class EventTargetCommands {
         });
     }
 
-    @Command(
-            name = "resend",
-            description = "Send the events that a target has refused again.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "resend", description = "Send the events that a target has refused again.")
     int resend(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "TARGET", description = TARGET) String target,

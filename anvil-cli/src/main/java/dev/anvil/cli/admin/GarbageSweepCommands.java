@@ -17,12 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The commands for the automatic deletion of garbage. */
-@Command(name = "sweep", description = "Manage the deletion of unreferenced shards.", mixinStandardHelpOptions = true)
+@Command(name = "sweep", description = "Manage the deletion of unreferenced shards.")
 final class GarbageSweepCommands {
-    @Command(
-            name = "status",
-            description = "Show whether the sweep is halted, and why.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show whether the sweep is halted, and why.")
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.tasks().getSweepState(GetSweepStateRequest.getDefaultInstance()),
@@ -32,7 +29,6 @@ final class GarbageSweepCommands {
     @Command(
             name = "resume",
             description = "Resume the deletion of shards after a restore of the catalogue.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "The next sweep deletes all shards that the restored catalogue does not refer to: objects that were written after",

@@ -22,13 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "settings",
         aliases = "setting",
-        description = "Manage the targets of events and the ways to sign in, for all gateways and without a restart.",
-        mixinStandardHelpOptions = true)
+        description = "Manage the targets of events and the ways to sign in, for all gateways and without a restart.")
 final class GatewaySettingCommands {
     @Command(
             name = "set",
             description = "Create a setting, or replace all of its fields.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "Settings and their fields:",
@@ -76,8 +74,7 @@ final class GatewaySettingCommands {
 
     @Command(
             name = "list",
-            description = "List the settings without their secrets. Variables of gateways are not included.",
-            mixinStandardHelpOptions = true)
+            description = "List the settings without their secrets. Variables of gateways are not included.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.settings()
@@ -96,10 +93,7 @@ final class GatewaySettingCommands {
         return table.render();
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a setting. Sessions that have begun continue.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a setting. Sessions that have begun continue.")
     int delete(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "SETTING", description = "The name of the setting.") String name) {

@@ -15,13 +15,24 @@ import picocli.CommandLine.Option;
 @Command(
         name = "identity-providers",
         aliases = "identity-provider",
-        description = "Manage and check the providers with which people and programs sign in.",
-        mixinStandardHelpOptions = true)
+        description = "Manage and check the providers with which people and programs sign in.")
 final class IdentityProviderCommands {
+    /** The options that select an OpenID Connect provider of a tenant. */
+    static final class TenantOidcProviderOptions {
+        @Mixin
+        private final TenantOption tenant = new TenantOption();
+
+        @Option(
+                names = "--issuer",
+                paramLabel = "URL",
+                required = true,
+                description = "The URL of the issuer, exactly as in the claim 'iss' of its tokens.")
+        private String issuer = "";
+    }
+
     @Command(
             name = "create",
             description = "Accept the tokens of an OpenID Connect provider in the account of a tenant.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "Example:",
@@ -44,8 +55,8 @@ final class IdentityProviderCommands {
                         "arn",
                         server.iam()
                                 .createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
-                                        .setTenant(provider.tenant().name(server))
-                                        .setIssuer(provider.issuer())
+                                        .setTenant(provider.tenant.name(server))
+                                        .setIssuer(provider.issuer)
                                         .addAllClientIds(clientIds)
                                         .build())
                                 .getArn()),
@@ -54,8 +65,7 @@ final class IdentityProviderCommands {
 
     @Command(
             name = "list",
-            description = "List and check the providers with which people sign in, or those of a tenant.",
-            mixinStandardHelpOptions = true)
+            description = "List and check the providers with which people sign in, or those of a tenant.")
     int list(
             @Mixin AdminCommandMixin admin,
             @Option(
@@ -89,16 +99,15 @@ final class IdentityProviderCommands {
 
     @Command(
             name = "delete",
-            description = "Delete an OpenID Connect provider of a tenant. Sessions that have begun continue.",
-            mixinStandardHelpOptions = true)
+            description = "Delete an OpenID Connect provider of a tenant. Sessions that have begun continue.")
     int delete(@Mixin AdminCommandMixin admin, @Mixin TenantOidcProviderOptions provider) {
         return admin.delete(
-                provider.issuer(),
+                provider.issuer,
                 server -> server.iam()
                         .deleteIdentityProvider(DeleteIdentityProviderRequest.newBuilder()
-                                .setTenant(provider.tenant().name(server))
-                                .setIssuer(provider.issuer())
+                                .setTenant(provider.tenant.name(server))
+                                .setIssuer(provider.issuer)
                                 .build()),
-                "deleted the provider " + provider.issuer());
+                "deleted the provider " + provider.issuer);
     }
 }

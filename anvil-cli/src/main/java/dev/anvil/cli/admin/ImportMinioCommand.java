@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
         name = "import-minio",
         description =
                 "Move from MinIO: copy users, access keys, policies, and all buckets with their settings and versions.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Example:",

@@ -15,10 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(
-        name = "audit",
-        description = "List the changes by administrators, newest first. --json has all details.",
-        mixinStandardHelpOptions = true)
+@Command(name = "audit", description = "List the changes by administrators, newest first. --json has all details.")
 final class ListAuditLogCommand implements Callable<Integer> {
     private static final Pattern USER = Pattern.compile("^arn:aws:iam::([0-9]+):user/(?:\\S*/)?");
     private static final int MAX_DETAIL = 80;

@@ -37,7 +37,6 @@ import picocli.CommandLine.Parameters;
         name = "nodes",
         aliases = "node",
         description = "Manage the nodes of the cluster and their drives.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "`anvil admin nodes invite` prints the command with which another machine joins the cluster. Run it on the"
@@ -56,10 +55,7 @@ final class NodeCommands {
     /** A node that gets the only catalogue first copies it to its drives. */
     private static final int POLLS_WITHOUT_ANSWER = 90;
 
-    @Command(
-            name = "list",
-            description = "List the nodes, as reported by the membership service.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the nodes, as reported by the membership service.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(Listings::nodes, nodes -> {
             Table table =
@@ -79,10 +75,7 @@ final class NodeCommands {
         });
     }
 
-    @Command(
-            name = "show",
-            description = "Show a node and its drives, as reported by the membership service.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a node and its drives, as reported by the membership service.")
     int show(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) {
         return admin.run(server -> find(server, node), NodeCommands::text);
     }
@@ -127,8 +120,7 @@ final class NodeCommands {
 
     @Command(
             name = "shards",
-            description = "Count the shards of objects on the drives of a node. Reads the metadata of every object.",
-            mixinStandardHelpOptions = true)
+            description = "Count the shards of objects on the drives of a node. Reads the metadata of every object.")
     int shards(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) {
         return admin.run(
                 server -> server.nodes()
@@ -146,8 +138,7 @@ final class NodeCommands {
     @Command(
             name = "drain",
             description = "Move all shards off a node, which stays readable meanwhile. If fewer drives remain than"
-                    + " objects have shards, they are rewritten. Says what that costs, and asks.",
-            mixinStandardHelpOptions = true)
+                    + " objects have shards, they are rewritten. Says what that costs, and asks.")
     int drain(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
@@ -266,8 +257,7 @@ final class NodeCommands {
     @Command(
             name = "decommission",
             description = "Remove a node permanently. Refused while objects have shards on it, or the catalogue"
-                    + " needs it.",
-            mixinStandardHelpOptions = true)
+                    + " needs it.")
     int decommission(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
@@ -289,8 +279,7 @@ final class NodeCommands {
 
     @Command(
             name = "maintenance",
-            description = "Announce that a node may be away for a while, so that its shards are not rebuilt meanwhile.",
-            mixinStandardHelpOptions = true)
+            description = "Announce that a node may be away for a while, so that its shards are not rebuilt meanwhile.")
     int maintenance(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
@@ -314,7 +303,7 @@ final class NodeCommands {
                                 + ". Run `anvil status --can-stop` there before you stop it.");
     }
 
-    @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
+    @Command(name = "activate", description = "Return a drained node to service.")
     int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node)
             throws InterruptedException {
         return admin.run(

@@ -7,12 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The commands for the automatic rebalancing. */
-@Command(
-        name = "rebalance",
-        description = "Manage the moving of existing objects to new drives and nodes.",
-        mixinStandardHelpOptions = true)
+@Command(name = "rebalance", description = "Manage the moving of existing objects to new drives and nodes.")
 final class RebalanceCommands {
-    @Command(name = "status", description = "Show the progress and the expected end.", mixinStandardHelpOptions = true)
+    @Command(name = "status", description = "Show the progress and the expected end.")
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()),
@@ -22,10 +19,7 @@ final class RebalanceCommands {
                                 .orElse(""));
     }
 
-    @Command(
-            name = "pause",
-            description = "Stop moving objects until `resume`. Repairs and drains continue.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "pause", description = "Stop moving objects until `resume`. Repairs and drains continue.")
     int pause(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.tasks()
@@ -35,7 +29,7 @@ final class RebalanceCommands {
                 RebalancingProgressFormatter::of);
     }
 
-    @Command(name = "resume", description = "Continue after `pause`.", mixinStandardHelpOptions = true)
+    @Command(name = "resume", description = "Continue after `pause`.")
     int resume(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.tasks()

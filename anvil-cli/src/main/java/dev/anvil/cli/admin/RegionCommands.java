@@ -17,10 +17,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "regions",
         aliases = "region",
-        description = "Manage regions, each with its own regional database, gateways and drives.",
-        mixinStandardHelpOptions = true)
+        description = "Manage regions, each with its own regional database, gateways and drives.")
 final class RegionCommands {
-    @Command(name = "create", description = "Register a region.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Register a region.")
     int create(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -40,7 +39,7 @@ final class RegionCommands {
                 region -> "region " + region.getName() + " created");
     }
 
-    @Command(name = "list", description = "List the regions.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the regions.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.regions()
@@ -54,7 +53,7 @@ final class RegionCommands {
                 });
     }
 
-    @Command(name = "show", description = "Show a region.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a region.")
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String regionName = name.value();
         return admin.run(
@@ -72,10 +71,7 @@ final class RegionCommands {
                         "unknown region '" + name + "': list the regions with `anvil admin regions list`"));
     }
 
-    @Command(
-            name = "update",
-            description = "Change the URL to which clients of a region are redirected.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "update", description = "Change the URL to which clients of a region are redirected.")
     int update(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -91,7 +87,7 @@ final class RegionCommands {
                 region -> "clients of region " + region.getName() + " are redirected to " + region.getEndpoint());
     }
 
-    @Command(name = "delete", description = "Delete a region that has no buckets.", mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a region that has no buckets.")
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String region = name.value();
         return admin.delete(

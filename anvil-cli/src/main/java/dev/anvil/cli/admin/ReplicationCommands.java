@@ -21,13 +21,11 @@ import picocli.CommandLine.Parameters;
         name = "replications",
         aliases = "replication",
         description = "Replicate buckets to other sites, which can be Anvil or other S3 stores.",
-        subcommands = ReplicationTargetCommands.class,
-        mixinStandardHelpOptions = true)
+        subcommands = ReplicationTargetCommands.class)
 final class ReplicationCommands {
     @Command(
             name = "create",
             description = "Copy all versions of a bucket to another store, and keep copying new ones.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "Example:",
@@ -71,10 +69,7 @@ final class ReplicationCommands {
                                 : "\nThe other store is not Anvil: copies get ids of their own, and of existing objects only the current version is copied."));
     }
 
-    @Command(
-            name = "list",
-            description = "List the replicated buckets, and how far their replication is behind.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the replicated buckets, and how far their replication is behind.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(Listings::replications, ReplicationCommands::text);
     }
@@ -116,10 +111,7 @@ final class ReplicationCommands {
                 : age.toMinutes() > 0 ? age.toMinutes() + " min" : Math.max(0, age.toSeconds()) + " s";
     }
 
-    @Command(
-            name = "delete",
-            description = "Stop a replication of a bucket. Existing copies remain.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Stop a replication of a bucket. Existing copies remain.")
     int delete(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "BUCKET", description = "The replicated bucket.") String bucket,

@@ -14,13 +14,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "targets",
         aliases = "target",
-        description = "Offer buckets of other stores to a tenant, for PutBucketReplication and OpenTofu.",
-        mixinStandardHelpOptions = true)
+        description = "Offer buckets of other stores to a tenant, for PutBucketReplication and OpenTofu.")
 final class ReplicationTargetCommands {
     @Command(
             name = "create",
             description = "Define a target, or give it another access key.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "Example:",
@@ -51,7 +49,7 @@ final class ReplicationTargetCommands {
                         + " with the destination " + Replications.arn(target));
     }
 
-    @Command(name = "list", description = "List the targets of all tenants.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the targets of all tenants.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(Listings::replicationTargets, targets -> {
             Table table = new Table("NAME", "TENANT", "URL", "DESTINATION IN RULES");
@@ -64,10 +62,7 @@ final class ReplicationTargetCommands {
         });
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a target that no bucket uses. Existing copies remain.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a target that no bucket uses. Existing copies remain.")
     int delete(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The name of the target, in the form of a bucket name.")

@@ -7,16 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The commands for encryption keys. */
-@Command(
-        name = "keys",
-        aliases = "key",
-        description = "Manage the keys that encrypt secrets in the database.",
-        mixinStandardHelpOptions = true)
+@Command(name = "keys", aliases = "key", description = "Manage the keys that encrypt secrets in the database.")
 final class SecretEncryptionKeyCommands {
-    @Command(
-            name = "list",
-            description = "List the keys that encrypt secrets in the database.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the keys that encrypt secrets in the database.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.settings()
@@ -32,7 +25,6 @@ final class SecretEncryptionKeyCommands {
     @Command(
             name = "rotate",
             description = "Re-encrypt all secrets with the primary key of the metadata service.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "This is one step of a rotation by hand, which docs/operations/rotation.md describes.",

@@ -12,10 +12,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(
-        name = "traffic",
-        description = "Show the requests, errors and durations of the last hour by minute.",
-        mixinStandardHelpOptions = true)
+@Command(name = "traffic", description = "Show the requests, errors and durations of the last hour by minute.")
 final class ShowTrafficCommand implements Callable<Integer> {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -20,11 +20,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for background tasks. */
-@Command(name = "tasks", aliases = "task", description = "Manage background tasks.", mixinStandardHelpOptions = true)
+@Command(name = "tasks", aliases = "task", description = "Manage background tasks.")
 final class TaskCommands {
     private static final String TASK_ID = "The task id from `anvil admin tasks list`.";
 
-    @Command(name = "list", description = "List background tasks, oldest first.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List background tasks, oldest first.")
     int list(
             @Mixin AdminCommandMixin admin,
             @Option(
@@ -68,7 +68,7 @@ final class TaskCommands {
         });
     }
 
-    @Command(name = "show", description = "Show a task and its last error.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a task and its last error.")
     int show(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
                 server -> server.tasks()
@@ -89,7 +89,7 @@ final class TaskCommands {
                 + "\nlast error  " + (task.getLastError().isEmpty() ? "none" : task.getLastError());
     }
 
-    @Command(name = "count", description = "Count background tasks by type and state.", mixinStandardHelpOptions = true)
+    @Command(name = "count", description = "Count background tasks by type and state.")
     int count(@Mixin AdminCommandMixin admin) {
         return admin.run(server -> server.tasks().countTasks(CountTasksRequest.getDefaultInstance()), counts -> {
             Table table = new Table("TYPE", "STATE", "COUNT");
@@ -100,7 +100,7 @@ final class TaskCommands {
         });
     }
 
-    @Command(name = "retry", description = "Run a failed task again.", mixinStandardHelpOptions = true)
+    @Command(name = "retry", description = "Run a failed task again.")
     int retry(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
                 server -> server.tasks()
@@ -111,8 +111,7 @@ final class TaskCommands {
 
     @Command(
             name = "cancel",
-            description = "Delete a task that is not running. Its work is not done unless a sweep finds it again.",
-            mixinStandardHelpOptions = true)
+            description = "Delete a task that is not running. Its work is not done unless a sweep finds it again.")
     int cancel(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
                 server -> server.tasks()

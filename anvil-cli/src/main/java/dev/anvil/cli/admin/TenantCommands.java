@@ -27,10 +27,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "tenants",
         aliases = "tenant",
-        description = "Manage tenants, which own buckets and are isolated from each other.",
-        mixinStandardHelpOptions = true)
+        description = "Manage tenants, which own buckets and are isolated from each other.")
 final class TenantCommands {
-    @Command(name = "create", description = "Create a tenant.", mixinStandardHelpOptions = true)
+    @Command(name = "create", description = "Create a tenant.")
     int create(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -63,7 +62,7 @@ final class TenantCommands {
                         + " created; create its first user with: anvil user create NAME --tenant " + created.getName());
     }
 
-    @Command(name = "list", description = "List the tenants.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "List the tenants.")
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(Listings::tenants, tenants -> {
             Table table = new Table("NAME", "ACCOUNT ID", "DISPLAY NAME", "E-MAIL", "CREATED");
@@ -79,7 +78,7 @@ final class TenantCommands {
 
     private record TenantWithUsage(Tenant tenant, Usage usage) {}
 
-    @Command(name = "show", description = "Show a tenant with its quota and usage.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a tenant with its quota and usage.")
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenantName = name.value();
         return admin.run(
@@ -110,10 +109,7 @@ final class TenantCommands {
                 });
     }
 
-    @Command(
-            name = "update",
-            description = "Change the display name, e-mail address, quota or limits of a tenant.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "update", description = "Change the display name, e-mail address, quota or limits of a tenant.")
     int update(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -172,8 +168,7 @@ final class TenantCommands {
     @Command(
             name = "delete",
             description =
-                    "Delete a tenant that owns no buckets, with its users and the history of its deleted buckets.",
-            mixinStandardHelpOptions = true)
+                    "Delete a tenant that owns no buckets, with its users and the history of its deleted buckets.")
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin ConsentMixin consent) {
         String tenant = name.value();
         if (!admin.permits(consent, server -> lossByDeletion(server, tenant))) {

@@ -40,7 +40,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "user",
         description = "Manage the people and programs that have an access key, and their permissions.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
@@ -72,8 +71,7 @@ public final class UserCommands {
 
     @Command(
             name = "create",
-            description = "Create a user. Prints its access key and its secret key, which cannot be shown again.",
-            mixinStandardHelpOptions = true)
+            description = "Create a user. Prints its access key and its secret key, which cannot be shown again.")
     int create(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -145,7 +143,7 @@ public final class UserCommands {
                 + "\nStore the secret key now: it cannot be shown again.";
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the users.", mixinStandardHelpOptions = true)
+    @Command(name = "list", aliases = "ls", description = "List the users.")
     int list(@Mixin AdminCommandMixin admin, @Mixin TenantOption tenant) {
         return admin.run(server -> Listings.users(server, tenant.name(server)), users -> {
             Table table = new Table("NAME", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
@@ -159,10 +157,7 @@ public final class UserCommands {
         });
     }
 
-    @Command(
-            name = "administrators",
-            description = "List the users of all tenants that have an administrative role.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "administrators", description = "List the users of all tenants that have an administrative role.")
     int administrators(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.users()
@@ -181,13 +176,13 @@ public final class UserCommands {
                 });
     }
 
-    @Command(name = "show", description = "Show a user and its permissions.", mixinStandardHelpOptions = true)
+    @Command(name = "show", description = "Show a user and its permissions.")
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
         return admin.send(server -> showUser(admin, server, tenant.name(server), user));
     }
 
-    @Command(name = "grant", description = "Give a user further permissions.", mixinStandardHelpOptions = true)
+    @Command(name = "grant", description = "Give a user further permissions.")
     int grant(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -209,10 +204,7 @@ public final class UserCommands {
         });
     }
 
-    @Command(
-            name = "revoke",
-            description = "Take permissions back, with the options that granted them.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "revoke", description = "Take permissions back, with the options that granted them.")
     int revoke(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -245,8 +237,7 @@ public final class UserCommands {
             description = {
                 "Say whether a user may do something, and why. Exit code 0: allowed; 1: denied.",
                 "All policies count: those of the user, its groups and the bucket, and the permissions boundary."
-            },
-            mixinStandardHelpOptions = true)
+            })
     int test(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The user.") String user,
@@ -274,8 +265,7 @@ public final class UserCommands {
 
     @Command(
             name = "update",
-            description = "Enable or disable a user, or change its role or expiry. Takes effect within two seconds.",
-            mixinStandardHelpOptions = true)
+            description = "Enable or disable a user, or change its role or expiry. Takes effect within two seconds.")
     int update(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -311,10 +301,7 @@ public final class UserCommands {
                 UserCommands::describe);
     }
 
-    @Command(
-            name = "reset-secret",
-            description = "Replace the secret of a user. The old one is invalid immediately.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "reset-secret", description = "Replace the secret of a user. The old one is invalid immediately.")
     int resetSecret(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
         return admin.run(
@@ -328,8 +315,7 @@ public final class UserCommands {
 
     @Command(
             name = "rotate",
-            description = "Create a new secret for a user. The old secrets stay valid for a limited time.",
-            mixinStandardHelpOptions = true)
+            description = "Create a new secret for a user. The old secrets stay valid for a limited time.")
     int rotate(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
@@ -354,10 +340,7 @@ public final class UserCommands {
                         + " Older secrets expire automatically; `anvil user reset-secret` invalidates them immediately.");
     }
 
-    @Command(
-            name = "delete",
-            description = "Delete a user. Its credentials stop working.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "delete", description = "Delete a user. Its credentials stop working.")
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
         return admin.delete(

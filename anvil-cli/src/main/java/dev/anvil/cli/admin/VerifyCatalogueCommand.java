@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description = "Compare the catalogue of the region with its drives, and report missing and orphaned shards.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Changes nothing, and can run while clients are served. The exit code is 1 if a blob cannot be",

@@ -6,6 +6,5 @@ import picocli.CommandLine.Command;
 @Command(
         name = "auth",
         description = "Print access tokens and temporary credentials.",
-        mixinStandardHelpOptions = true,
         subcommands = {PrintTokenCommand.class, CredentialProcessCommand.class})
 public final class AuthCommands {}

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "configure",
         description = "Save an endpoint and credentials in a profile. Asks for missing values.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",

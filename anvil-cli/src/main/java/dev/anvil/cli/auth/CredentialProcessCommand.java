@@ -18,8 +18,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "credential-process",
-        description = "Print the credentials of a profile for `credential_process` in ~/.aws/config.",
-        mixinStandardHelpOptions = true)
+        description = "Print the credentials of a profile for `credential_process` in ~/.aws/config.")
 final class CredentialProcessCommand implements Callable<Integer> {
     @Option(
             names = "--profile",

@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "login",
         description = "Sign in with your organisation's account. Saves credentials that expire in a profile.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",

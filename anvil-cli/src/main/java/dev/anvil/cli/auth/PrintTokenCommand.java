@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "token",
         aliases = "get-token",
-        description = "Print an access token for the header `authorization: Bearer TOKEN`.",
-        mixinStandardHelpOptions = true)
+        description = "Print an access token for the header `authorization: Bearer TOKEN`.")
 final class PrintTokenCommand implements Callable<Integer> {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();

@@ -37,14 +37,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "branch",
         aliases = "branches",
-        description = "Create writable copies of a bucket without copying bytes, and list and delete them.",
-        mixinStandardHelpOptions = true)
+        description = "Create writable copies of a bucket without copying bytes, and list and delete them.")
 public final class BranchCommands {
     @Command(
             name = "create",
             description =
                     "Create a bucket that begins with the objects of another one. Writes stay in the branch until it is merged.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "Examples:",
@@ -53,12 +51,7 @@ public final class BranchCommands {
             })
     int create(
             @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket,
+            @Mixin BucketParameter bucket,
             @Parameters(
                             index = "1",
                             paramLabel = "BRANCH",
@@ -98,7 +91,7 @@ public final class BranchCommands {
             throw new CommandFailure("--credentials needs --expires, for example --expires 2h");
         }
         var request = CreateBranchRequest.newBuilder()
-                .setBucket(bucket)
+                .setBucket(bucket.name())
                 .setBranch(name)
                 .setAt(at == null ? "" : at.toString())
                 .setCredentials(credentials);
@@ -140,21 +133,11 @@ public final class BranchCommands {
         return "export " + variable + "=" + ShellArgumentQuoter.of(value);
     }
 
-    @Command(
-            name = "list",
-            aliases = "ls",
-            description = "List the branches of a bucket.",
-            mixinStandardHelpOptions = true)
-    int list(
-            @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket) {
-        List<Branch> branches = history.send(server -> server.listBranches(
-                        ListBranchesRequest.newBuilder().setBucket(bucket).build())
+    @Command(name = "list", aliases = "ls", description = "List the branches of a bucket.")
+    int list(@Mixin HistoryCommandMixin history, @Mixin BucketParameter bucket) {
+        List<Branch> branches = history.send(server -> server.listBranches(ListBranchesRequest.newBuilder()
+                        .setBucket(bucket.name())
+                        .build())
                 .getBranchesList());
         return history.show(branches, () -> {
             Table table = new Table("NAME", "BEGAN WITH THE STATE OF", "LAST MERGED", "EXPIRES");
@@ -164,7 +147,7 @@ public final class BranchCommands {
                     HistoryOutputFormatter.time(branch.getLastMerged()),
                     HistoryOutputFormatter.time(branch.getExpires())));
             return branches.isEmpty()
-                    ? "no branches; create one with `anvil branch create " + bucket + " NAME`"
+                    ? "no branches; create one with `anvil branch create " + bucket.name() + " NAME`"
                     : table.render();
         });
     }
@@ -172,8 +155,7 @@ public final class BranchCommands {
     @Command(
             name = "delete",
             aliases = "rm",
-            description = "Delete a branch. Changes that were not merged are deleted for good.",
-            mixinStandardHelpOptions = true)
+            description = "Delete a branch. Changes that were not merged are deleted for good.")
     int delete(
             @Mixin HistoryCommandMixin history,
             @Parameters(

@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         description = "List the objects that differ between two buckets, or between two points in time.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "An object that was written again differs, even if its content is the same.",

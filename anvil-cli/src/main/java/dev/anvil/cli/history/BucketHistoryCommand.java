@@ -36,8 +36,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Shows the history of a bucket, and sets its retention. */
 @Command(
         name = "history",
-        description = "Show how far a bucket can be restored and its last restores and merges, or set the retention.",
-        mixinStandardHelpOptions = true)
+        description = "Show how far a bucket can be restored and its last restores and merges, or set the retention.")
 public final class BucketHistoryCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
         name = "merge",
         description =
                 "Publish the changes of a branch in the bucket from which it was created, all at the same moment.",
-        mixinStandardHelpOptions = true,
         footer = {"", "A conflict is a key that was changed in both. Then nothing changes, and the exit code is 1."})
 public final class MergeCommand implements Callable<Integer> {
     @Mixin

@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
         name = "purge",
         description =
                 "Delete an object for good: all versions, its history, and its content in snapshots and branches.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "This cannot be undone. It is refused while object lock or a locked snapshot protects the object.",

@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = "Put a bucket, or the objects with a prefix, back to an earlier state.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "All objects change at the same moment. Objects that did not exist then are deleted, and stay in the history, so that the restore can be undone.",

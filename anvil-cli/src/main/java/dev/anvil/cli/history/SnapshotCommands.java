@@ -9,7 +9,6 @@ import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.LockSnapshotRequest;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.api.v1.Snapshot;
-import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.ConsentMixin;
@@ -36,23 +35,16 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "snapshot",
         aliases = "snapshots",
-        description = "Keep the state of a bucket under a name: now, regularly, or locked against deletion.",
-        mixinStandardHelpOptions = true)
+        description = "Keep the state of a bucket under a name: now, regularly, or locked against deletion.")
 public final class SnapshotCommands {
     private static final String LOCK_END = "a date such as 2027-01-31 (UTC), or a duration such as 30d";
 
     @Command(
             name = "create",
-            description = "Create a snapshot. It copies nothing, and needs space only when objects change.",
-            mixinStandardHelpOptions = true)
+            description = "Create a snapshot. It copies nothing, and needs space only when objects change.")
     int create(
             @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket,
+            @Mixin BucketParameter bucket,
             @Parameters(
                             index = "1",
                             arity = "0..1",
@@ -72,7 +64,7 @@ public final class SnapshotCommands {
                     boolean withCursor) {
         Instant lockedUntil = lock == null ? null : endOf(lock);
         var request = CreateSnapshotRequest.newBuilder()
-                .setBucket(bucket)
+                .setBucket(bucket.name())
                 .setName(name)
                 .setWithCursor(withCursor);
         if (lockedUntil != null) {
@@ -81,7 +73,7 @@ public final class SnapshotCommands {
         Snapshot snapshot = history.send(server -> server.createSnapshot(request.build()));
         return history.show(
                 snapshot,
-                () -> "snapshot " + snapshot.getName() + " of " + bucket + " created"
+                () -> "snapshot " + snapshot.getName() + " of " + bucket.name() + " created"
                         + (lockedUntil == null ? "" : ", locked until " + HistoryOutputFormatter.time(lockedUntil))
                         + (snapshot.getBucketName().isEmpty()
                                 ? "\nS3 clients read it with the header x-anvil-at: " + snapshot.getName()
@@ -93,21 +85,11 @@ public final class SnapshotCommands {
         return lock.at().orElseThrow(() -> new CommandFailure("a lock needs an end: give " + LOCK_END));
     }
 
-    @Command(
-            name = "list",
-            aliases = "ls",
-            description = "List the snapshots of a bucket, the newest first.",
-            mixinStandardHelpOptions = true)
-    int list(
-            @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket) {
-        List<Snapshot> snapshots = history.send(server -> server.listSnapshots(
-                        ListSnapshotsRequest.newBuilder().setBucket(bucket).build())
+    @Command(name = "list", aliases = "ls", description = "List the snapshots of a bucket, the newest first.")
+    int list(@Mixin HistoryCommandMixin history, @Mixin BucketParameter bucket) {
+        List<Snapshot> snapshots = history.send(server -> server.listSnapshots(ListSnapshotsRequest.newBuilder()
+                        .setBucket(bucket.name())
+                        .build())
                 .getSnapshotsList());
         return history.show(snapshots, () -> {
             Table table = new Table("NAME", "CREATED", "LOCKED UNTIL", "EXPIRES", "BUCKET FOR S3 CLIENTS");
@@ -118,7 +100,7 @@ public final class SnapshotCommands {
                     HistoryOutputFormatter.time(snapshot.getExpires()),
                     snapshot.getBucketName().isEmpty() ? "-" : snapshot.getBucketName()));
             return snapshots.isEmpty()
-                    ? "no snapshots; create one with `anvil snapshot create " + bucket + "`"
+                    ? "no snapshots; create one with `anvil snapshot create " + bucket.name() + "`"
                     : table.render();
         });
     }
@@ -126,29 +108,23 @@ public final class SnapshotCommands {
     @Command(
             name = "delete",
             aliases = "rm",
-            description = "Delete a snapshot. Objects that only this snapshot has kept are deleted for good.",
-            mixinStandardHelpOptions = true)
+            description = "Delete a snapshot. Objects that only this snapshot has kept are deleted for good.")
     int delete(
             @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket,
+            @Mixin BucketParameter bucket,
             @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name,
             @Mixin ConsentMixin consent) {
-        if (!history.permits(consent, server -> loss(server, bucket, name, history))) {
+        if (!history.permits(consent, server -> loss(server, bucket.name(), name, history))) {
             return 0;
         }
         try (GatewayConnection server = history.open()) {
             var _ = server.history()
                     .deleteSnapshot(DeleteSnapshotRequest.newBuilder()
-                            .setBucket(bucket)
+                            .setBucket(bucket.name())
                             .setName(name)
                             .build());
         }
-        return history.show(Map.of("deleted", name), () -> "snapshot " + name + " of " + bucket + " deleted");
+        return history.show(Map.of("deleted", name), () -> "snapshot " + name + " of " + bucket.name() + " deleted");
     }
 
     private static String loss(
@@ -175,18 +151,10 @@ public final class SnapshotCommands {
                         + history.command("snapshot", "diff", bucket, name);
     }
 
-    @Command(
-            name = "diff",
-            description = "List the objects that have changed since a snapshot, or between two.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "diff", description = "List the objects that have changed since a snapshot, or between two.")
     int diff(
             @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket,
+            @Mixin BucketParameter bucket,
             @Parameters(
                             index = "1",
                             paramLabel = "FROM",
@@ -213,9 +181,9 @@ public final class SnapshotCommands {
                 server -> DifferencePages.of(
                         server,
                         DiffRequest.newBuilder()
-                                .setBucket(bucket)
+                                .setBucket(bucket.name())
                                 .setAt(from.toString())
-                                .setOtherBucket(bucket)
+                                .setOtherBucket(bucket.name())
                                 .setOtherAt(to == null ? "" : to.toString())
                                 .setPrefix(prefix)
                                 .build()));
@@ -224,16 +192,10 @@ public final class SnapshotCommands {
     @Command(
             name = "lock",
             description =
-                    "Protect a snapshot and its objects from deletion, also by administrators. A lock cannot be shortened.",
-            mixinStandardHelpOptions = true)
+                    "Protect a snapshot and its objects from deletion, also by administrators. A lock cannot be shortened.")
     int lock(
             @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket,
+            @Mixin BucketParameter bucket,
             @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name,
             @Option(
                             names = "--until",
@@ -244,20 +206,19 @@ public final class SnapshotCommands {
                     Expiry until) {
         Instant end = endOf(until);
         Snapshot snapshot = history.send(server -> server.lockSnapshot(LockSnapshotRequest.newBuilder()
-                .setBucket(bucket)
+                .setBucket(bucket.name())
                 .setName(name)
                 .setLockedUntil(MessageTimes.message(end))
                 .build()));
         return history.show(
                 snapshot,
-                () -> "snapshot " + name + " of " + bucket + " is locked until "
+                () -> "snapshot " + name + " of " + bucket.name() + " is locked until "
                         + HistoryOutputFormatter.time(snapshot.getLockedUntil()));
     }
 
     @Command(
             name = "schedule",
             description = "Create snapshots regularly, or show the schedule.",
-            mixinStandardHelpOptions = true,
             footer = {
                 "",
                 "A new schedule replaces the present one. Existing snapshots stay until they expire.",
@@ -269,12 +230,7 @@ public final class SnapshotCommands {
             })
     int schedule(
             @Mixin HistoryCommandMixin history,
-            @Parameters(
-                            index = "0",
-                            paramLabel = "BUCKET",
-                            converter = BucketNameConverter.class,
-                            description = "The name of the bucket.")
-                    String bucket,
+            @Mixin BucketParameter bucket,
             @Parameters(
                             index = "1",
                             arity = "0..1",
@@ -285,13 +241,13 @@ public final class SnapshotCommands {
                     Schedules wanted) {
         List<SnapshotSchedule> schedules = SnapshotSchedule.of(history.send(server -> wanted == null
                 ? server.getHistory(
-                        GetHistoryRequest.newBuilder().setBucket(bucket).build())
+                        GetHistoryRequest.newBuilder().setBucket(bucket.name()).build())
                 : server.putHistorySettings(PutHistorySettingsRequest.newBuilder()
-                        .setBucket(bucket)
+                        .setBucket(bucket.name())
                         .setSchedules(SnapshotSchedule.message(wanted.all()))
                         .build())));
         return history.show(
-                schedules, () -> "snapshot schedule of " + bucket + ": " + SnapshotSchedule.format(schedules));
+                schedules, () -> "snapshot schedule of " + bucket.name() + ": " + SnapshotSchedule.format(schedules));
     }
 
     /** One argument with any number of schedules. */

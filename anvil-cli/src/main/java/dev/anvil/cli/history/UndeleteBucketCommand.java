@@ -25,10 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists deleted buckets, and brings one back. */
-@Command(
-        name = "undelete",
-        description = "Bring a deleted bucket back with its objects, or list the deleted buckets.",
-        mixinStandardHelpOptions = true)
+@Command(name = "undelete", description = "Bring a deleted bucket back with its objects, or list the deleted buckets.")
 public final class UndeleteBucketCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();

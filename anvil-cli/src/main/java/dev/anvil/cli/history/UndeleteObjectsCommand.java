@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undelete",
         description = "Bring deleted objects back. No other object changes.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "For overwritten objects, and those that only a snapshot still has, use `anvil restore`.",

@@ -37,7 +37,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undo",
         description = "Take back what one user, access key or role did, and keep the work of all others.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Without --by and --since, it lists who has changed the bucket. Otherwise it shows what it will do, and"

@@ -25,10 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(
-        name = "down",
-        description = "Stop an instance on this machine. Running requests are completed first.",
-        mixinStandardHelpOptions = true)
+@Command(name = "down", description = "Stop an instance on this machine. Running requests are completed first.")
 public final class DownCommand implements Callable<Integer> {
     /** How long the kernel may take to end the threads of a process and release its memory. */
     private static final int MAX_EXIT_SECONDS = 5;

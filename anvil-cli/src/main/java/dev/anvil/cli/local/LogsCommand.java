@@ -28,7 +28,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "logs",
         description = "Show the log of an instance. The line of a denied request ends with the reason.",
-        mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  anvil logs --errors --since 10m", "  anvil logs --request 5F0C6B7E21D9A384"})
 public final class LogsCommand implements Callable<Integer> {
     private static final int DEFAULT_LINES = 100;

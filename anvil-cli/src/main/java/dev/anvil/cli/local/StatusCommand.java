@@ -10,7 +10,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = "Show the state of an instance on this machine: services, ports, drives, redundancy.",
-        mixinStandardHelpOptions = true,
         footer = {"", "Exit code 0 if it is ready, even if it is degraded (see --check), otherwise 1."})
 public final class StatusCommand implements Callable<Integer> {
     @Mixin

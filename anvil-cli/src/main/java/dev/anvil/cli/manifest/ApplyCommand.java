@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "apply",
-        mixinStandardHelpOptions = true,
         description = "Make buckets, users, keys and policies match a YAML file.",
         footer = {
             "",

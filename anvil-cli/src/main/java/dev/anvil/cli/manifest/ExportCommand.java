@@ -33,7 +33,6 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         description = "Print buckets, users, keys and policies as a file for `anvil apply`.",
         footer = {
             "",

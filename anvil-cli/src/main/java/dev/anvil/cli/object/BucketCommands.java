@@ -25,14 +25,9 @@ import picocli.CommandLine.Parameters;
         aliases = "buckets",
         description = "List buckets, watch one, make one public, or bring a deleted one back.",
         footer = {"", "`anvil mb` makes a bucket, and `anvil rb` removes one."},
-        mixinStandardHelpOptions = true,
         subcommands = {UndeleteBucketCommand.class, WatchCommand.class})
 public final class BucketCommands {
-    @Command(
-            name = "ls",
-            aliases = "list",
-            description = "List the buckets of your tenant.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "ls", aliases = "list", description = "List the buckets of your tenant.")
     public static int list(
             @Mixin ConnectionOptions connection,
             @Mixin CommandOutputMixin output,
@@ -59,8 +54,7 @@ public final class BucketCommands {
 
     @Command(
             name = "set-public",
-            description = "Allow everyone to list a bucket and read its objects, by its bucket policy.",
-            mixinStandardHelpOptions = true)
+            description = "Allow everyone to list a bucket and read its objects, by its bucket policy.")
     int setPublic(
             @Mixin ConnectionOptions connection,
             @Mixin CommandOutputMixin output,

@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
         name = "cp",
         aliases = "copy",
         description = "Upload, download or copy files, objects and folders.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "The target of a single file may be a folder. - is standard input or output.",

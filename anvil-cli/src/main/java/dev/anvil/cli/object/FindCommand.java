@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "find",
         description = "Find objects by name, size, age, tag, metadata, content type or author.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "An object must match all filters. With --json, each line is one object.",

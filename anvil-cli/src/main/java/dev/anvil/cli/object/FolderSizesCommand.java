@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "du",
         description = "Show the size and the number of objects in each folder.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Earlier versions and incomplete uploads are not counted.",

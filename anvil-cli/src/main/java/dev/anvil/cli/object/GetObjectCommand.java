@@ -7,10 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "get",
-        description = "Download an object, like `anvil cp s3://BUCKET/KEY FILE`.",
-        mixinStandardHelpOptions = true)
+@Command(name = "get", description = "Download an object, like `anvil cp s3://BUCKET/KEY FILE`.")
 final class GetObjectCommand implements Callable<Integer> {
     @Parameters(
             index = "0",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "head", description = "Show the metadata of an object.", mixinStandardHelpOptions = true)
+@Command(name = "head", description = "Show the metadata of an object.")
 final class HeadObjectCommand implements Callable<Integer> {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();

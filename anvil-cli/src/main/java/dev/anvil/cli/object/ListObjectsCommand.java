@@ -30,7 +30,6 @@ import picocli.CommandLine.Parameters;
         name = "ls",
         aliases = "list",
         description = "List buckets, or the objects in a folder.",
-        mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  anvil ls", "  anvil ls photos/2026", "  anvil ls --versions photos/cat.jpg"})
 public final class ListObjectsCommand implements Callable<Integer> {
     @Parameters(

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "mb", description = "Make a bucket.", mixinStandardHelpOptions = true)
+@Command(name = "mb", description = "Make a bucket.")
 public final class MakeBucketCommand implements Runnable {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();

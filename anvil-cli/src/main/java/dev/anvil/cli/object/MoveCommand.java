@@ -10,7 +10,6 @@ import picocli.CommandLine.Option;
         name = "mv",
         aliases = "move",
         description = "Move or rename files, objects and folders.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "A source is deleted only after its copy is durable, and only if it has not changed in the meantime. Existing",

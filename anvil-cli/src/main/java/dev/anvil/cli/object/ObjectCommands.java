@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
         name = "object",
         aliases = "objects",
         description = "All commands for objects, also head, undelete and purge.",
-        mixinStandardHelpOptions = true,
         subcommands = {
             PutObjectCommand.class,
             GetObjectCommand.class,

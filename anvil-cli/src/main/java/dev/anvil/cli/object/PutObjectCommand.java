@@ -7,10 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "put",
-        description = "Upload a file, like `anvil cp FILE s3://BUCKET/KEY`.",
-        mixinStandardHelpOptions = true)
+@Command(name = "put", description = "Upload a file, like `anvil cp FILE s3://BUCKET/KEY`.")
 final class PutObjectCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FILE", description = "The file to upload, or - for standard input.")
     private String source = "";

@@ -10,10 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "rb",
-        description = "Remove a bucket. It must be empty: `anvil rm -r BUCKET` deletes its objects.",
-        mixinStandardHelpOptions = true)
+@Command(name = "rb", description = "Remove a bucket. It must be empty: `anvil rm -r BUCKET` deletes its objects.")
 public final class RemoveBucketCommand implements Runnable {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();

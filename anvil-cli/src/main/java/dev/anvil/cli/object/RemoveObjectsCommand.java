@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
         name = "rm",
         aliases = "delete",
         description = "Delete objects and folders.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "`anvil undelete` brings them back while the history of the bucket has them.",

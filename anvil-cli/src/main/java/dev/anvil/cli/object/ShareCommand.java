@@ -30,7 +30,6 @@ import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 @Command(
         name = "share",
         description = "Print a link with which anyone can download an object for a while.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "The link has your permissions, and ends early if your access key is disabled or your session ends.",

@@ -8,7 +8,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sync",
         description = "Copy the new and changed files or objects of a folder to another.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Files of the same size are compared by their content, unless they still have the time of their download.",

@@ -37,7 +37,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = "Print each change of an object as it happens, with its author.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "The first use switches the change feed of the bucket on. With --json, each event is one line.",
