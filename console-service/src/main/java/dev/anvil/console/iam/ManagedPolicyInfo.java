@@ -1,23 +1,20 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.client.XmlResponseElement;
-import java.time.Instant;
 
 /**
  * A policy that can be attached to several identities.
  *
  * @param attachments the number of identities that it is attached to
  */
-public record ManagedPolicyInfo(
-        String name, String arn, String description, String version, int attachments, Instant updated) {
+public record ManagedPolicyInfo(String name, String arn, String description, String version, int attachments) {
     static ManagedPolicyInfo of(XmlResponseElement element) {
         return new ManagedPolicyInfo(
                 element.text("PolicyName"),
                 element.text("Arn"),
                 element.text("Description"),
                 element.text("DefaultVersionId"),
-                Integer.parseInt(element.text("AttachmentCount")),
-                element.time("UpdateDate"));
+                Integer.parseInt(element.text("AttachmentCount")));
     }
 
     /** Returns whether the policy exists in every account and cannot be changed. */

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.peer;
 
-import com.google.protobuf.Timestamp;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.ChangeOptions;
 import dev.anvil.api.v1.GetChangeRequest;
@@ -20,9 +19,9 @@ import dev.anvil.model.BucketId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import io.grpc.Channel;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -99,11 +98,8 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
             BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller) {
         ChangeOptions.Builder options = ChangeOptions.newBuilder().setAuthor(author.id());
         if (retention != null) {
-            Instant until = retention.until();
             options.setComplianceMode(retention.mode() == RetentionMode.COMPLIANCE)
-                    .setRetainUntil(Timestamp.newBuilder()
-                            .setSeconds(until.getEpochSecond())
-                            .setNanos(until.getNano()));
+                    .setRetainUntil(ProtoTimestamps.message(retention.until()));
         }
         PublishStagingBucketRequest request = PublishStagingBucketRequest.newBuilder()
                 .setStagingBucketId(IdBytesConverter.of(staging))

@@ -183,10 +183,6 @@ public final class ShardPlanner {
                 .values();
     }
 
-    public PlannerView view() {
-        return view;
-    }
-
     /**
      * Plans the next change of a blob. Lost shards come first, whatever the goal is.
      *

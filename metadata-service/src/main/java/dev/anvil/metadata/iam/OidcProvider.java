@@ -1,6 +1,5 @@
 package dev.anvil.metadata.iam;
 
-import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -18,10 +17,6 @@ public record OidcProvider(
     public OidcProvider {
         clientIds = List.copyOf(clientIds);
         thumbprints = List.copyOf(thumbprints);
-    }
-
-    public TenantId tenant() {
-        return new TenantId(tenantId);
     }
 
     OidcProvider withClientIds(List<String> changed) {

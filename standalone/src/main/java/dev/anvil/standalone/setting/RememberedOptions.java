@@ -55,12 +55,6 @@ public record RememberedOptions(Map<String, String> values) {
         };
     }
 
-    public RememberedOptions with(String name, String value) {
-        Map<String, String> merged = new HashMap<>(values);
-        merged.put(name, value);
-        return new RememberedOptions(merged);
-    }
-
     /** Returns the environment with the stored values that it does not override. */
     public Map<String, String> addTo(Map<String, String> environment) {
         return SettingSources.over(environment, values);

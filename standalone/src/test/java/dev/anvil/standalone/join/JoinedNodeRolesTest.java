@@ -16,8 +16,8 @@ class JoinedNodeRolesTest {
     private static final String ROLES = "gateway,storage,membership,worker";
     private static final Map<String, String> REFUSED = Map.of("METADATA_ADDRS", FIRST, "ANVIL_ROLES", ROLES);
 
-    private final RememberedOptions leftOut = new RememberedOptions(REFUSED).with(RememberedOptions.CATALOGUE, FIRST);
-    private final RememberedOptions withRole = leftOut.with("ANVIL_ROLES", ROLES + ",metadata");
+    private final RememberedOptions leftOut = withCatalogue(ROLES);
+    private final RememberedOptions withRole = withCatalogue(ROLES + ",metadata");
 
     @TempDir
     private Path root;
@@ -38,5 +38,10 @@ class JoinedNodeRolesTest {
         before.write(folder);
         new JoinedNodeRoles(folder, _ -> Optional.of(admitted), _ -> {}).update();
         return RememberedOptions.read(folder);
+    }
+
+    private static RememberedOptions withCatalogue(String roles) {
+        return new RememberedOptions(
+                Map.of("METADATA_ADDRS", FIRST, "ANVIL_ROLES", roles, RememberedOptions.CATALOGUE, FIRST));
     }
 }

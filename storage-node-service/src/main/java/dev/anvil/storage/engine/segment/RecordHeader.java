@@ -135,8 +135,4 @@ public record RecordHeader(
     public int recordSize() {
         return recordSize(length);
     }
-
-    public ShardId shard() {
-        return new ShardId(new UUID(idHigh, idLow));
-    }
 }
