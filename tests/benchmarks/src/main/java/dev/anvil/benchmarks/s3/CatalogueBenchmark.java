@@ -26,7 +26,7 @@ final class CatalogueBenchmark {
     private static final int WORKING_SET = 4_000;
     private static final int COLD_REQUESTS = 200;
     private static final int ATTEMPTS = 3;
-    private static final Duration TURN = Duration.ofSeconds(1);
+    private static final Duration TURN = Duration.ofMillis(500);
     private static final List<Integer> EXTRAPOLATED = List.of(100_000_000, 1_000_000_000);
 
     /** An idle session of PostgreSQL reports its statistics after ten seconds. */
@@ -165,9 +165,9 @@ final class CatalogueBenchmark {
 
     /** The nodes take short turns, so that other load favours none of them. The negative rounds are the warm-up. */
     private void measureRates() throws IOException, InterruptedException {
-        int rounds = quick ? 2 : 10;
+        int rounds = quick ? 10 : 60;
         var load = new S3BenchmarkCommand.Load(GeneratedCatalogue.EVENT_BYTES, CLIENTS, TURN, WORKING_SET);
-        for (int round = -rounds; round < rounds; round++) {
+        for (int round = -rounds / 3; round < rounds; round++) {
             for (GeneratedCatalogue store : stores) {
                 try (S3Session session = store.session("events")) {
                     WorkloadRunner client = new WorkloadRunner(session, load, null);
@@ -285,13 +285,10 @@ final class CatalogueBenchmark {
             double linear = (double) (size - sizes.get(2)) / (sizes.get(2) - sizes.get(1));
             estimates.add("GB of catalogue", column, extrapolate(costs, "MB of catalogue", linear) / 1e3);
             for (String row : times.rows().stream()
-                    .filter(name -> name.matches("`anvil (du|find|undo).*"))
+                    .filter(name -> name.matches("`anvil (du|find).*"))
                     .toList()) {
                 estimates.add("seconds for " + row, column, extrapolate(times, row, linear) / 1e3);
             }
-            // The depth of a B-tree grows with the logarithm of its size.
-            double logarithmic = Math.log10((double) size / sizes.get(2));
-            estimates.add("pages read per cold get", column, extrapolate(pages, "get", logarithmic));
         }
         return costs.markdown()
                 + rates.markdown()
