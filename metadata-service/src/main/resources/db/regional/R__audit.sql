@@ -18,6 +18,8 @@ $$;
 create or replace function require_audit_after_restore() returns trigger language plpgsql as $$
 begin
     perform require_audit_of(all_drives());
+    -- A sweep must count the unknown shards again before it deletes any.
+    delete from drive_sweep;
     return null;
 end $$;
 

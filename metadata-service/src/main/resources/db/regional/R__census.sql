@@ -93,12 +93,14 @@ returns table (after_id uuid, counted timestamptz) language sql stable as $$
         where window_places > 0 and counted not between now() - interval '10 seconds' and clock_timestamp()
         order by counted limit 2)
         union all
-        -- Deletions are not noted, because they make no blob weaker. In an idle store they wait for the next audit.
+        -- Deletions are not noted, because they make no blob weaker. A large store looks for them in one range per
+        -- minute on average. In an idle store they wait for the next audit.
         (select after_id, 1
         from census_range, lateral (select counted + case
-            when degraded then interval '10 seconds' when not settled then '1 minute' else '1 hour' end) as next (due)
-        where counted > clock_timestamp() or due < now() and (degraded or counted < audited
-            or (select last_change_of_objects()) > greatest(counted, now() - interval '5 minutes'))
+            when degraded then interval '10 seconds' when not settled then '1 minute'
+            else (select greatest(60, count(*)) * interval '1 minute' from census_range) end) as next (due)
+        where counted > clock_timestamp() or due < now() and (degraded or (select last_change_of_objects())
+            > greatest(counted, case when counted >= audited then now() - interval '5 minutes' end))
         order by due, after_id limit 1)
     ) as due
     join census_range r using (after_id)

@@ -32,6 +32,8 @@ language plpgsql as $$
 declare
     kept_readings constant integer := 20000;
 begin
+    -- These ranges may only have seemed too old to gain a shard.
+    delete from shard_summary where computed > now() + interval '1 second';
     -- A clock that is before all its readings is more likely wrong now, as after a start without a battery. It must
     -- not cost the buckets their whole history.
     if now() < (select min(at) from clock_reading) then

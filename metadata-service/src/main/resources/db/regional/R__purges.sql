@@ -74,6 +74,7 @@ begin
             or exists (select from rows_of_key(p_bucket, p_key) kept where not kept.delete_marker) then
         return false;
     end if;
+    delete from lifecycle_key where bucket_id = p_bucket and key = p_key;
     perform from feed where bucket_id = p_bucket for update;
     if number_events(p_bucket, page_size) = page_size then
         return true;

@@ -4,12 +4,16 @@ as $$ select exists (select from rebalance_range where not finished or scan_afte
 -- Starts a pass if the last one is finished, and it was for other drives or started more than p_repeat ago. The blobs
 -- are divided into at most 256 ranges with about the same number of blobs, at least p_range_blobs. The bounds come from
 -- a sample of about 2,000 pages, so the cost does not depend on the size of the table.
+--
+-- After a successful pass with the same drives, the ranges that were a week old at its start take turns: only one in
+-- thirty is read.
 create or replace function start_rebalancing(p_drives_hash bigint, p_repeat interval, p_range_blobs bigint) returns void
 language plpgsql as $$
 declare
     ranges integer;
     percent real;
     newest uuid;
+    balanced_below uuid;
 begin
     perform from rebalancing
     where not paused and (drives_hash is distinct from p_drives_hash or started < clock_timestamp() - p_repeat)
@@ -18,6 +22,9 @@ begin
     if not found or has_open_ranges() then
         return;
     end if;
+    select late_blob_bound(least(started, now()) - interval '7 days') into balanced_below from rebalancing
+    where drives_hash = p_drives_hash
+        and not exists (select from rebalance_range where failed_blobs > 0 or delayed_drives <> '{}');
     update rebalancing set pass = pass + 1, drives_hash = p_drives_hash, started = clock_timestamp();
     delete from rebalance_range;
     select blob_id into newest from blob order by blob_id desc limit 1;
@@ -40,7 +47,9 @@ begin
     ) as bound
     where id is not null
     window by_id as (order by id);
-    update rebalance_range set scan_after = after_id;
+    update rebalance_range set finished = true, remaining_bytes = 0
+    where last_id < balanced_below and (number + (select pass from rebalancing)) % 30 <> 0;
+    update rebalance_range set scan_after = after_id where not finished;
 end $$;
 
 -- Repeats the scan for drains and exposed blobs, up to the newest blob, if the last one ended more than p_pause ago.

@@ -95,6 +95,22 @@ begin
     return greatest(forgotten, more);
 end $$;
 
+-- Repeats the reclaim tasks of blobs that have been dead for long. A task may be cancelled or lost, and the sweep skips
+-- shards that the catalogue knows. Kept blobs get no task, but a new time as well, so that the next call skips them.
+create or replace function reclaim_overdue_blobs(p_overdue interval, p_limit integer) returns integer
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    late uuid[] := array(
+        select blob_id from blob where state = blob_dead() and dead_at < now() - p_overdue
+        order by dead_at limit p_limit for no key update skip locked);
+begin
+    update blob set dead_at = clock_timestamp() where blob_id = any (late);
+    insert into outbox (type, subject, due)
+    select task_type('RECLAIM_BLOB'), id::text, clock_timestamp() from unnest(late) as id
+    where (select blob_id from kept_blob where blob_id = id) is null;
+    return cardinality(late);
+end $$;
+
 -- Forgets that versions were deleted for good.
 create or replace function forget_deleted_versions(p_memory interval, p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$

@@ -220,6 +220,7 @@ create table blob (
     check ((state = 1) = (refs > 0))
 ) with (autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.05);
 create index blob_forgotten on blob (born) where state = 3;
+create index blob_dead on blob (dead_at) where state = 2;
 create index blob_retired on blob (retired_from) where retired_from is not null;
 
 -- The id of a shard is derived from the id of its blob, so the sweep finds the blob without an index of all shards,
@@ -244,6 +245,21 @@ create table spent_commit (
     spent timestamptz not null default now()
 );
 create index spent_commit_by_age on spent_commit (spent);
+
+-- How far the lifecycle rules of a bucket were evaluated, as a message LifecycleProgress of scans.proto.
+create table lifecycle_scan (
+    bucket_id uuid primary key,
+    progress bytea not null
+);
+
+-- The keys of large buckets that become due before the next scan. They are evaluated again before any deletion.
+create table lifecycle_key (
+    bucket_id uuid not null,
+    due_millis bigint not null,
+    key text collate "C" not null,
+    primary key (key, bucket_id)
+);
+create index lifecycle_key_due on lifecycle_key (bucket_id, due_millis);
 
 create table upload (
     bucket_id uuid not null,
@@ -805,6 +821,22 @@ create table abandoned_shards (
     drive_id uuid primary key,
     shards bigint not null
 );
+
+-- The position of the sweep of a drive, as a message SweepProgress of scans.proto.
+create table drive_sweep (
+    drive_id uuid primary key,
+    progress bytea not null
+);
+
+-- Summaries of the ranges that are too old to gain a shard (rule C), as messages ShardRange.
+create table shard_summary (
+    from_millis bigint primary key,
+    until_millis bigint not null,
+    computed timestamptz not null,
+    expires timestamptz not null,
+    summary bytea not null
+);
+create index shard_summary_by_age on shard_summary (computed);
 
 -- Drives that may lack shards, and do not count until all ranges are verified in this round or a later one.
 create table unverified_drive (

@@ -11,6 +11,8 @@ import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.membership.v1.Announcement;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
+import dev.anvil.metadata.v1.AdvanceSweepRequest;
+import dev.anvil.metadata.v1.AdvanceSweepResponse;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobLayout;
 import dev.anvil.metadata.v1.BlobState;
@@ -31,8 +33,9 @@ import dev.anvil.metadata.v1.LeaseTasksRequest;
 import dev.anvil.metadata.v1.LeaseTasksResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
 import dev.anvil.metadata.v1.LookUpBlobsResponse;
-import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
-import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
+import dev.anvil.metadata.v1.ScanCatalogueGrpc.ScanCatalogueImplBase;
+import dev.anvil.metadata.v1.ShardRange;
+import dev.anvil.metadata.v1.SummarizeRangeRequest;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -42,6 +45,8 @@ import dev.anvil.storage.v1.ListShardsRequest;
 import dev.anvil.storage.v1.ListShardsResponse;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
+import dev.anvil.storage.v1.SummarizeShardsRequest;
+import dev.anvil.storage.v1.SummarizeShardsResponse;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -77,6 +82,7 @@ final class FakeSuite implements AutoCloseable {
                 .addService(new Queue())
                 .addService(new Catalogue())
                 .addService(new Storage())
+                .addService(new Scans())
                 .build()
                 .start();
     }
@@ -211,13 +217,6 @@ final class FakeSuite implements AutoCloseable {
 
     private final class Catalogue extends BlobCatalogueGrpc.BlobCatalogueImplBase {
         @Override
-        public void settleAbandonedShards(
-                SettleAbandonedShardsRequest request, StreamObserver<SettleAbandonedShardsResponse> answers) {
-            answers.onNext(SettleAbandonedShardsResponse.getDefaultInstance());
-            answers.onCompleted();
-        }
-
-        @Override
         public void lookUpBlobs(LookUpBlobsRequest request, StreamObserver<LookUpBlobsResponse> to) {
             answer(
                     to,
@@ -294,6 +293,15 @@ final class FakeSuite implements AutoCloseable {
         }
 
         @Override
+        public void summarizeShards(SummarizeShardsRequest request, StreamObserver<SummarizeShardsResponse> to) {
+            answer(
+                    to,
+                    SummarizeShardsResponse.newBuilder()
+                            .setCount(on(request.getDriveId()).size())
+                            .build());
+        }
+
+        @Override
         public void listShards(ListShardsRequest request, StreamObserver<ListShardsResponse> to) {
             answer(
                     to,
@@ -304,6 +312,19 @@ final class FakeSuite implements AutoCloseable {
                                             .build())
                                     .toList())
                             .build());
+        }
+    }
+
+    /** Has one range, whose summary matches only empty drives. */
+    private static final class Scans extends ScanCatalogueImplBase {
+        @Override
+        public void summarizeRange(SummarizeRangeRequest request, StreamObserver<ShardRange> to) {
+            answer(to, ShardRange.newBuilder().setUntilMillis(Long.MAX_VALUE).build());
+        }
+
+        @Override
+        public void advanceSweep(AdvanceSweepRequest request, StreamObserver<AdvanceSweepResponse> to) {
+            answer(to, AdvanceSweepResponse.getDefaultInstance());
         }
     }
 }

@@ -2,42 +2,51 @@ package dev.anvil.gc.audit;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
+import com.google.protobuf.ByteString;
 import dev.anvil.blob.PlacementComparison;
+import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardInspector;
-import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
-import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.blob.RangeComparer;
 import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
 import dev.anvil.metadata.v1.RequestAuditRequest;
+import dev.anvil.metadata.v1.ShardRange;
 import dev.anvil.metadata.v1.TakeAuditRangeRequest;
-import dev.anvil.model.BlobId;
 import dev.anvil.model.DailyWindow;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
+import dev.anvil.model.TimeOrderedUuid;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds shards that the catalogue refers to, but that their drives lack. Workers share the ranges of the census. A run
- * checks one page, which costs one look-up and one call per drive.
+ * compares the summaries of a part of one, and asks only the drives that differ about single shards.
  *
  * <p>A drive may return with outdated content, so each start or return of a drive makes all ranges due.
  */
 final class PlacementAudit implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(PlacementAudit.class);
+    private static final int SHARDS_PER_REPORT = 1_000;
     private static final Duration START_PAUSE = Duration.ofSeconds(1);
     private static final Duration IDLE_PAUSE = Duration.ofSeconds(5);
 
@@ -48,7 +57,7 @@ final class PlacementAudit implements BackgroundTask.Work {
     private static final int PAUSE_FACTOR = 4;
 
     private final CensusCatalogueBlockingStub census;
-    private final BlobCatalogue catalogue;
+    private final RangeComparer comparer;
     private final ShardPlacementClient placements;
     private final ShardInspector inspector;
     private final Supplier<ClusterView> views;
@@ -59,12 +68,12 @@ final class PlacementAudit implements BackgroundTask.Work {
     private Set<DriveId> knownDrives = Set.of();
     private Optional<Progress> remaining = Optional.empty();
 
-    /** @param answered whether all drives have answered for the blobs up to {@code after} */
-    private record Progress(AuditRange range, BlobId after, boolean answered) {}
+    /** @param answered whether all drives have answered for the shards before {@code fromMillis} */
+    private record Progress(AuditRange range, long fromMillis, boolean answered) {}
 
     PlacementAudit(
             Channel metadata,
-            BlobCatalogue catalogue,
+            RangeComparer comparer,
             ShardPlacementClient placements,
             ShardInspector inspector,
             Supplier<ClusterView> views,
@@ -72,7 +81,7 @@ final class PlacementAudit implements BackgroundTask.Work {
             PlacementAuditSettings settings,
             InstantSource clock) {
         this.census = CensusCatalogueGrpc.newBlockingStub(metadata);
-        this.catalogue = catalogue;
+        this.comparer = comparer;
         this.placements = placements;
         this.inspector = inspector;
         this.views = views;
@@ -114,21 +123,27 @@ final class PlacementAudit implements BackgroundTask.Work {
         AuditRange range = callOnce(() -> census.takeAuditRange(request));
         return range.getAfter().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Progress(range, IdBytesConverter.blob(range.getAfter()), true));
+                : Optional.of(new Progress(range, millis(range.getAfter()), true));
+    }
+
+    /** Adjacent ranges of the census share a bound, so the times of their bounds cover all shards too. */
+    private static long millis(ByteString id) {
+        return TimeOrderedUuid.creationTime(UuidBytes.toUuid(id)).toEpochMilli();
     }
 
     /** Returns the rest of the range. */
     private Optional<Progress> checkPage(Progress progress, Set<DriveId> readable) {
         AuditRange range = progress.range();
-        List<BlobStatus.Live> page =
-                catalogue.liveBlobs(progress.after(), IdBytesConverter.blob(range.getLast()), settings.page());
+        RangeComparer.Result summaries = comparer.compare(progress.fromMillis(), readable);
+        ShardRange part = summaries.range();
         PlacementComparison comparison = PlacementComparison.of(
-                page.stream()
-                        .flatMap(blob -> blob.layout().shards().values().stream())
-                        .filter(shard -> readable.contains(shard.drive())),
-                inspector::missing);
-        report(comparison);
-        boolean answered = progress.answered() && comparison.silent().isEmpty();
+                summaries.differing().stream().flatMap(drive -> placementsOn(drive, part)), inspector::missing);
+        comparison.missing().forEach(this::report);
+        Map<DriveId, ShardException> silent = new HashMap<>(comparison.silent());
+        silent.putAll(summaries.silent());
+        silent.keySet().removeIf(drive -> !part.containsDrives(drive.toString()));
+        silent.forEach((drive, e) -> LOG.info("Cannot read the shards of drive {}: {}", drive, e.getMessage()));
+        boolean answered = progress.answered() && silent.isEmpty();
         // The set outlasts a failure, because the catalogue calls a finding new only once.
         for (DriveId drive : incompleteDrives) {
             RequestAuditRequest request = RequestAuditRequest.newBuilder()
@@ -137,8 +152,8 @@ final class PlacementAudit implements BackgroundTask.Work {
             var _ = callOnce(() -> census.requestAudit(request));
         }
         incompleteDrives.clear();
-        if (page.size() >= settings.page()) {
-            return Optional.of(new Progress(range, page.getLast().layout().blob(), answered));
+        if (part.getUntilMillis() < millis(range.getLast())) {
+            return Optional.of(new Progress(range, part.getUntilMillis(), answered));
         }
         if (answered) {
             var _ = callOnce(() -> census.finishAuditRange(range));
@@ -146,12 +161,15 @@ final class PlacementAudit implements BackgroundTask.Work {
         return Optional.empty();
     }
 
-    private void report(PlacementComparison comparison) {
-        comparison
-                .silent()
-                .forEach((drive, e) -> LOG.info("Cannot read the shards of drive {}: {}", drive, e.getMessage()));
-        comparison.missing().forEach((drive, shards) -> {
-            if (placements.noteBroken(drive, List.copyOf(shards), "audit") > 0) {
+    private static Stream<ShardPlacement> placementsOn(DriveId drive, ShardRange part) {
+        return IdBytesConverter.shards(RangeComparer.expectedOn(drive, part).getShardIdsList()).stream()
+                .map(shard -> new ShardPlacement(drive, shard));
+    }
+
+    /** The catalogue ignores the shards of dead blobs. */
+    private void report(DriveId drive, Set<ShardId> missing) {
+        missing.stream().gather(Gatherers.windowFixed(SHARDS_PER_REPORT)).forEach(shards -> {
+            if (placements.noteBroken(drive, shards, "audit") > 0) {
                 incompleteDrives.add(drive);
             }
         });

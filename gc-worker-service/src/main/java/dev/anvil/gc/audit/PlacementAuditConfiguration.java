@@ -1,9 +1,9 @@
 package dev.anvil.gc.audit;
 
 import dev.anvil.blob.ShardInspector;
-import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.DecommissionedDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
+import dev.anvil.gc.blob.RangeComparer;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -44,7 +44,7 @@ class PlacementAuditConfiguration {
     @Bean
     BackgroundTask placementAudit(
             Channel metadata,
-            BlobCatalogue catalogue,
+            RangeComparer comparer,
             ShardPlacementClient placements,
             ShardInspector inspector,
             MembershipLink membership,
@@ -54,6 +54,6 @@ class PlacementAuditConfiguration {
         return new BackgroundTask(
                 "placement-audit",
                 new PlacementAudit(
-                        metadata, catalogue, placements, inspector, membership::current, workerId, settings, clock));
+                        metadata, comparer, placements, inspector, membership::current, workerId, settings, clock));
     }
 }

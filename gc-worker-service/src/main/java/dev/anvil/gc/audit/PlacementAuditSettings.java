@@ -11,20 +11,16 @@ import org.springframework.boot.context.properties.bind.Name;
  * Settings of the audit.
  *
  * @param every the interval between two comparisons of the catalogue with the drives; 0 means only after a restore
- * @param page the number of blobs that are compared in one step
  * @param askEvery the interval at which drives are asked for corrupt shards; 0 disables it
  * @param absence how long a drive may be absent before its shards are reconstructed elsewhere
  */
 @ConfigurationProperties("anvil")
 public record PlacementAuditSettings(
         @Name("audit.every") @DefaultValue("24h") Duration every,
-        @Name("audit.page") @DefaultValue("1000") int page,
         @Name("audit.ask-every") @DefaultValue("10s") Duration askEvery,
         @Name("drive-absence") @DefaultValue("30m") Duration absence) {
-    private static final int MAX_PAGE = 1_000;
 
     public PlacementAuditSettings {
-        throwIf(page < 1 || page > MAX_PAGE, "anvil.audit.page", page, "choose 1 to " + MAX_PAGE);
         throwIf(every.isNegative(), "ANVIL_AUDIT_EVERY", every, "give a duration such as 24h");
         throwIf(askEvery.isNegative(), "ANVIL_AUDIT_ASK_EVERY", askEvery, "give a duration such as 10s");
         throwIf(absence.isNegative(), "ANVIL_DRIVE_ABSENCE", absence, "give a duration such as 30m");

@@ -35,9 +35,6 @@ public interface BlobCatalogue {
     /** Returns the shards that are not referenced and are too old to become referenced. */
     Set<ShardId> garbage(DriveId drive, List<ShardId> shards);
 
-    /** Returns how many shards repairs have left behind on the drive, after subtracting the swept ones. */
-    long settleAbandonedShards(DriveId drive, long swept);
-
     /** Reports corrupt or missing shards, so that the census no longer counts them. */
     int noteBroken(DriveId drive, List<ShardId> shards, String reason);
 

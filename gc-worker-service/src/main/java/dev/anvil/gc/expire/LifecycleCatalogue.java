@@ -1,7 +1,6 @@
 package dev.anvil.gc.expire;
 
 import dev.anvil.catalogue.DeletionRequest;
-import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.listing.UploadPage;
 import dev.anvil.catalogue.listing.VersionPage;
@@ -17,14 +16,14 @@ import java.util.Optional;
 public interface LifecycleCatalogue {
     int PAGE = PageLimit.MAX;
 
-    /** A bucket with its lifecycle rules, if it has any. */
-    record BucketLifecycle(BucketId id, Optional<LifecycleRules> rules) {}
+    /** A bucket with the XML of its lifecycle rules, if it has any. */
+    record BucketLifecycle(BucketId id, Optional<String> document) {}
 
     /** Returns empty if the bucket no longer exists. */
     Optional<BucketLifecycle> find(String name);
 
     /** Returns versions ordered by key, newest first. */
-    VersionPage versions(BucketId bucket, String prefix, String afterKey, String afterVersion);
+    VersionPage versions(BucketId bucket, String prefix, String afterKey, String afterVersion, int limit);
 
     UploadPage uploads(BucketId bucket, String prefix, String afterKey, String afterUpload);
 

@@ -18,7 +18,6 @@ import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.metadata.v1.NoteIntactShardsRequest;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ReplaceShardsRequest;
-import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -129,16 +128,6 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
                 .addAllShardIds(IdBytesConverter.ofShards(shards))
                 .build();
         var _ = CatalogueCallExecutor.callOnce(() -> stub.noteIntactShards(request));
-    }
-
-    @Override
-    public long settleAbandonedShards(DriveId drive, long swept) {
-        SettleAbandonedShardsRequest request = SettleAbandonedShardsRequest.newBuilder()
-                .setDriveId(drive.toString())
-                .setSwept(swept)
-                .build();
-        return CatalogueCallExecutor.callOnce(
-                () -> stub.settleAbandonedShards(request).getRemaining());
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
 import dev.anvil.catalogue.listing.UploadPage;
 import dev.anvil.catalogue.listing.UploadQuery;
 import dev.anvil.catalogue.listing.VersionPage;
@@ -59,12 +58,12 @@ final class GrpcLifecycleCatalogue implements LifecycleCatalogue {
     private static BucketLifecycle bucketLifecycle(Bucket bucket) {
         return new BucketLifecycle(
                 IdBytesConverter.bucket(bucket.getBucketId()),
-                Optional.ofNullable(bucket.getSettingsMap().get(LIFECYCLE)).map(LifecycleDocumentParser::parse));
+                Optional.ofNullable(bucket.getSettingsMap().get(LIFECYCLE)));
     }
 
     @Override
-    public VersionPage versions(BucketId bucket, String prefix, String afterKey, String afterVersion) {
-        return objects.listVersions(new VersionQuery(bucket, prefix, "", afterKey, afterVersion, PAGE));
+    public VersionPage versions(BucketId bucket, String prefix, String afterKey, String afterVersion, int limit) {
+        return objects.listVersions(new VersionQuery(bucket, prefix, "", afterKey, afterVersion, limit));
     }
 
     @Override

@@ -1,26 +1,37 @@
 package dev.anvil.gc.sweep;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
 import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.blob.RangeComparer;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.metadata.v1.AdvanceSweepRequest;
+import dev.anvil.metadata.v1.AdvanceSweepResponse;
+import dev.anvil.metadata.v1.ScanCatalogueGrpc;
+import dev.anvil.metadata.v1.ScanCatalogueGrpc.ScanCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ShardRange;
+import dev.anvil.metadata.v1.SweepProgress;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Deletes shards of one drive that the catalogue does not reference. The first pass checks every shard against the
- * catalogue. The second pass checks each page again and then deletes.
+ * Deletes shards of one drive that the catalogue does not reference. The first pass compares summaries of ranges
+ * (ADR 76), and usually finds no garbage. Otherwise, a second pass counts it, and a third one checks each shard again
+ * and deletes it. All passes save their position.
  *
  * <p>Nothing is deleted if too many old shards are unknown to the catalogue. This indicates that the catalogue has lost
  * rows, and clients cannot cause it (docs/adr/0022-a-sweep-stops-for-old-shards.md). Shards that repairs have
@@ -34,12 +45,14 @@ public final class GarbageSweep {
     /** Younger unreferenced shards come from rejected or abandoned writes, whose number depends on the clients. */
     private static final Duration OLD_AGE = Duration.ofDays(14);
 
-    /** Bounds the memory. If there is more garbage, the drive is listed again from there. */
-    private static final int MAX_GARBAGE_PAGES = 10;
+    /** A drive with this many old shards collects its garbage until the oldest is about to reach the following age. */
+    private static final long LARGE_DRIVE = 1_000_000;
 
-    /** The most shards that the catalogue checks, or a drive deletes, in one call. */
-    private static final int SHARDS_PER_CALL = 1_000;
+    private static final Duration MAX_GARBAGE_AGE = Duration.ofDays(9);
+    private static final int RANGES_PER_SAVE = 16;
 
+    private final ScanCatalogueBlockingStub scans;
+    private final RangeComparer comparer;
     private final BlobCatalogue catalogue;
     private final DriveContentsClient contents;
     private final DrivesClient drives;
@@ -47,11 +60,15 @@ public final class GarbageSweep {
     private final InstantSource clock;
 
     public GarbageSweep(
+            Channel metadata,
+            RangeComparer comparer,
             BlobCatalogue catalogue,
             DriveContentsClient contents,
             DrivesClient drives,
             SweepSettings settings,
             InstantSource clock) {
+        this.scans = ScanCatalogueGrpc.newBlockingStub(metadata);
+        this.comparer = comparer;
         this.catalogue = catalogue;
         this.contents = contents;
         this.drives = drives;
@@ -64,100 +81,159 @@ public final class GarbageSweep {
      * @throws TooManyUnknownShardsException if too many old shards are unknown to the catalogue
      */
     public long sweep(DriveId drive, LeaseCheck lease) throws InterruptedException {
-        long abandoned = catalogue.settleAbandonedShards(drive, 0);
-        Instant oldBefore = clock.instant().minus(OLD_AGE);
-        Findings all = scan(drive, Optional.empty(), oldBefore, true, lease);
-        long limit = settings.limitFor(all.old) + abandoned;
-        requirePlausible(drive, all.old, all.oldGarbage, limit);
-        long deleted = delete(drive, all.garbage, lease);
-        long oldGarbage = createdBefore(oldBefore, all.garbage);
-        for (Findings part = all; part.garbage.size() == maxGarbage(); ) {
-            part = scan(drive, Optional.of(part.garbage.getLast()), oldBefore, false, lease);
-            // The catalogue may have lost rows since the first pass.
-            oldGarbage += createdBefore(oldBefore, part.garbage);
-            requirePlausible(drive, all.old, oldGarbage, limit);
-            deleted += delete(drive, part.garbage, lease);
+        return new Run(drive, lease).finish();
+    }
+
+    /** One sweep, or the rest of one that was interrupted. */
+    private final class Run {
+        private final DriveId drive;
+        private final LeaseCheck lease;
+        private final SweepProgress.Builder progress;
+        private final Instant oldBefore = clock.instant().minus(OLD_AGE);
+        private long ranges;
+        private long deleted;
+
+        Run(DriveId drive, LeaseCheck lease) {
+            this.drive = drive;
+            this.lease = lease;
+            AdvanceSweepResponse saved = advance(AdvanceSweepRequest.newBuilder());
+            this.progress = saved.getProgress().toBuilder();
+            if (saved.getProgress().equals(SweepProgress.getDefaultInstance())) {
+                // An abandoned shard has left the catalogue, but neither its drive nor a stored summary.
+                progress.setAbandoned(saved.getAbandoned()).setThorough(saved.getAbandoned() > 0);
+            }
         }
-        if (abandoned > 0) {
-            var _ = catalogue.settleAbandonedShards(drive, abandoned);
+
+        long finish() throws InterruptedException {
+            while (!progress.getDeleting() || progress.getFromMillis() < progress.getGarbageUntilMillis()) {
+                long deletedBefore = deleted;
+                ShardRange range = checkRange();
+                progress.setFromMillis(range.getUntilMillis());
+                if (!progress.getDeleting() && !range.getClosed()) {
+                    endCount();
+                }
+                if (++ranges % RANGES_PER_SAVE == 0 || deleted > deletedBefore) {
+                    save(progress.build(), 0);
+                }
+            }
+            save(SweepProgress.getDefaultInstance(), progress.getAbandoned());
+            return deleted;
         }
-        return deleted;
-    }
 
-    /** The numbers of old shards in a scan, and its first garbage in the order of the ids. */
-    private static final class Findings {
-        private final List<ShardId> garbage = new ArrayList<>();
-        private long old;
-        private long oldGarbage;
-    }
+        /**
+         * Stored summaries also hide rows that the catalogue has lost. As they expire one by one, each sweep would find
+         * too few unknown shards to stop, and delete them. So a count without them precedes every deletion.
+         */
+        private void endCount() {
+            Instant overdue =
+                    Instant.ofEpochMilli(progress.getOldestGarbageMillis()).plus(MAX_GARBAGE_AGE);
+            boolean mayWait = progress.getOldShards() >= LARGE_DRIVE
+                    && clock.instant().plus(settings.every()).isBefore(overdue);
+            if (progress.getThorough()) {
+                requirePlausible();
+                progress.setDeleting(true).setOldGarbage(0).setFromMillis(progress.getGarbageFromMillis());
+            } else if (progress.getGarbageUntilMillis() == 0 || mayWait) {
+                progress.setDeleting(true).clearGarbageUntilMillis();
+            } else {
+                progress.clear().setThorough(true);
+            }
+        }
 
-    private int maxGarbage() {
-        return MAX_GARBAGE_PAGES * settings.page();
-    }
-
-    /** @param toTheEnd whether to continue counting when no more garbage can be remembered */
-    private Findings scan(DriveId drive, Optional<ShardId> start, Instant oldBefore, boolean toTheEnd, LeaseCheck lease)
-            throws InterruptedException {
-        Findings findings = new Findings();
-        Optional<ShardId> after = start;
-        boolean more = true;
-        while (more && (toTheEnd || findings.garbage.size() < maxGarbage())) {
+        private ShardRange checkRange() throws InterruptedException {
             lease.requireHeld();
-            DriveContentsClient.Page page = contents.list(drive, after, settings.page());
-            List<ShardId> garbage = page.unneeded(range -> catalogue.garbage(drive, range));
-            findings.old += createdBefore(oldBefore, page.shards());
-            findings.oldGarbage += createdBefore(oldBefore, garbage);
-            garbage.stream().limit(maxGarbage() - findings.garbage.size()).forEach(findings.garbage::add);
-            more = page.more();
-            after = page.last();
-            Thread.sleep(settings.pause());
+            RangeComparer.Result result = comparer.compare(progress.getFromMillis(), Set.of(drive));
+            ShardRange range = result.range();
+            boolean mayHideGarbage = range.getStored() && progress.getThorough();
+            if (mayHideGarbage
+                    || !result.differing().isEmpty()
+                    || !result.silent().isEmpty()) {
+                checkShards(range);
+            } else if (range.getUntilMillis() <= oldBefore.toEpochMilli()) {
+                countOld(RangeComparer.expectedOn(drive, range).getCount());
+            }
+            if (!range.getStored()) {
+                Thread.sleep(settings.pause());
+            }
+            return range;
         }
-        return findings;
-    }
 
-    private List<ShardId> garbageAmong(DriveId drive, List<ShardId> shards) {
-        return shards.stream()
-                .filter(catalogue.garbage(drive, shards)::contains)
-                .toList();
-    }
-
-    private static long createdBefore(Instant time, Collection<ShardId> shards) {
-        return shards.stream().filter(shard -> shard.createdAt().isBefore(time)).count();
-    }
-
-    private void requirePlausible(DriveId drive, long old, long oldGarbage, long limit) {
-        if (oldGarbage > limit) {
-            throw new TooManyUnknownShardsException(
-                    "the catalogue does not contain " + oldGarbage + " of the " + old
-                            + " shards on drive " + drive + " that are older than " + OLD_AGE.toDays()
-                            + " days. This is more than the "
-                            + limit
-                            + " that a sweep may delete, so they are kept. Run `anvil admin verify`"
-                            + " to check whether the catalogue lost entries. If it is correct, increase ANVIL_SWEEP_MAX_SHARE once."
-                            + " That deletes these shards for good, so the objects of lost entries could no longer be restored");
+        private void checkShards(ShardRange range) throws InterruptedException {
+            Optional<ShardId> after = ShardId.lastBefore(range.getFromMillis());
+            boolean more = true;
+            while (more) {
+                lease.requireHeld();
+                DriveContentsClient.Page page = contents.list(drive, after, settings.page())
+                        .before(Instant.ofEpochMilli(range.getUntilMillis()));
+                List<ShardId> garbage = page.unneeded(shards -> catalogue.garbage(drive, shards));
+                countOld(oldAmong(page.shards()));
+                progress.setOldGarbage(progress.getOldGarbage() + oldAmong(garbage));
+                if (progress.getDeleting()) {
+                    // The catalogue may have lost rows since the first pass.
+                    requirePlausible();
+                    delete(garbage);
+                } else if (!garbage.isEmpty()) {
+                    if (progress.getGarbageUntilMillis() == 0) {
+                        progress.setGarbageFromMillis(range.getFromMillis())
+                                .setOldestGarbageMillis(
+                                        garbage.getFirst().createdAt().toEpochMilli());
+                    }
+                    progress.setGarbageUntilMillis(garbage.getLast().createdAt().toEpochMilli() + 1);
+                }
+                more = page.more();
+                after = page.last();
+                Thread.sleep(settings.pause());
+            }
         }
-    }
 
-    private int delete(DriveId drive, List<ShardId> garbage, LeaseCheck lease) throws InterruptedException {
-        int step = Math.min(settings.page(), SHARDS_PER_CALL);
-        int deleted = 0;
-        for (int from = 0; from < garbage.size(); from += step) {
-            lease.requireHeld();
-            List<ShardId> page = garbage.subList(from, Math.min(from + step, garbage.size()));
-            List<ShardId> confirmed = garbageAmong(drive, page);
-            if (!confirmed.isEmpty()) {
-                for (ShardId shard : confirmed) {
+        private void countOld(long shards) {
+            if (!progress.getDeleting()) {
+                progress.setOldShards(progress.getOldShards() + shards);
+            }
+        }
+
+        private long oldAmong(Collection<ShardId> shards) {
+            return shards.stream()
+                    .filter(shard -> shard.createdAt().isBefore(oldBefore))
+                    .count();
+        }
+
+        private void requirePlausible() {
+            long limit = settings.limitFor(progress.getOldShards()) + progress.getAbandoned();
+            if (progress.getOldGarbage() > limit) {
+                save(SweepProgress.getDefaultInstance(), 0);
+                throw new TooManyUnknownShardsException("""
+                        the catalogue does not contain %s of the %s shards on drive %s that are older than %s days. \
+                        This is more than the %s that a sweep may delete, so they are kept. Run `anvil admin verify` \
+                        to check whether the catalogue lost entries. If it is correct, increase ANVIL_SWEEP_MAX_SHARE \
+                        once. That deletes these shards for good, so the objects of lost entries could no longer be \
+                        restored""".formatted(
+                                progress.getOldGarbage(), progress.getOldShards(), drive, OLD_AGE.toDays(), limit));
+            }
+        }
+
+        private void delete(List<ShardId> garbage) {
+            if (!garbage.isEmpty()) {
+                lease.requireHeld();
+                for (ShardId shard : garbage) {
                     LOG.info(
                             "Sweep deletes shard {} on drive {}: created {}, not referenced",
                             shard,
                             drive,
                             shard.createdAt());
                 }
-                drives.delete(drive, confirmed, ShardDeletionReason.SWEEP, DELETE_TIMEOUT);
-                deleted += confirmed.size();
+                drives.delete(drive, garbage, ShardDeletionReason.SWEEP, DELETE_TIMEOUT);
+                deleted += garbage.size();
             }
-            Thread.sleep(settings.pause());
         }
-        return deleted;
+
+        private void save(SweepProgress position, long settled) {
+            var _ = advance(
+                    AdvanceSweepRequest.newBuilder().setProgress(position).setSettled(settled));
+        }
+
+        private AdvanceSweepResponse advance(AdvanceSweepRequest.Builder request) {
+            return callOnce(() ->
+                    scans.advanceSweep(request.setDriveId(drive.toString()).build()));
+        }
     }
 }

@@ -16,11 +16,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("anvil.sweep")
 public record SweepSettings(
         @DefaultValue("24h") Duration every,
-        @DefaultValue("10000") int page,
-        @DefaultValue("50ms") Duration pause,
+        @DefaultValue("1000") int page,
+        @DefaultValue("20ms") Duration pause,
         @DefaultValue("0.01") double maxShare,
         @DefaultValue("1000") int alwaysAllowed) {
-    private static final int MAX_PAGE = 10_000;
+    /** The most shards that a drive deletes in one call. */
+    private static final int MAX_PAGE = 1_000;
 
     public SweepSettings {
         throwIf(page < 1 || page > MAX_PAGE, "anvil.sweep.page", page, "give 1 to " + MAX_PAGE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.blob.ShardInspector;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,6 +58,11 @@ class CorruptShardReporterTest {
         @Override
         public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
             throw new UnsupportedOperationException("only the audit looks for missing shards");
+        }
+
+        @Override
+        public boolean matches(DriveId asked, long from, long until, ShardSummary expected) {
+            throw new UnsupportedOperationException("only the audit and the sweep compare summaries");
         }
 
         @Override

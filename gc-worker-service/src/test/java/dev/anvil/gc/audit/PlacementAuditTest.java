@@ -3,11 +3,10 @@ package dev.anvil.gc.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.blob.ShardException;
-import dev.anvil.blob.ShardFailure;
-import dev.anvil.blob.ShardInspector;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.blob.FakeCatalogue;
+import dev.anvil.gc.blob.FakeDrives;
+import dev.anvil.gc.blob.FakeScans;
 import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
@@ -31,22 +30,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementAuditTest {
     private static final AuditRange ALL = AuditRange.newBuilder()
             .setAfter(IdBytesConverter.of(new BlobId(new UUID(0x7000, Long.MIN_VALUE))))
-            .setLast(IdBytesConverter.of(BlobId.create(Instant.EPOCH.plusSeconds(1))))
+            .setLast(IdBytesConverter.of(BlobId.create(Instant.EPOCH.plusSeconds(100))))
             .build();
 
     private final DriveId drive = DriveId.create();
     private final FakeCatalogue catalogue = new FakeCatalogue();
+    private final FakeDrives drives = new FakeDrives();
+    private final FakeScans scans = new FakeScans(catalogue, drives);
     private final FakeCensus census = new FakeCensus();
     private final List<ShardId> reported = new ArrayList<>();
     private final Set<ShardId> missing = new HashSet<>();
     private boolean reportsFail;
-    private boolean driveAnswers = true;
     private boolean driveIsReadable = true;
 
     @Test
@@ -56,6 +58,7 @@ class PlacementAuditTest {
             store(drive);
             store(DriveId.create());
         }
+        drives.on(drive).removeAll(missing);
         census.dueRanges.add(ALL);
         PlacementAudit audit = audit(Duration.ofHours(1));
         reportsFail = true;
@@ -84,7 +87,7 @@ class PlacementAuditTest {
     void rangeIsNotFinishedIfADriveDidNotAnswer() {
         store(drive);
         census.dueRanges.add(ALL);
-        driveAnswers = false;
+        drives.unreachable.add(drive);
         runElevenPages(audit(Duration.ofHours(1)));
         assertThat(census.finishedRanges).isEmpty();
     }
@@ -97,6 +100,24 @@ class PlacementAuditTest {
         assertThat(census.finishedRanges).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 100})
+    void checksOnlyTheRangeInWhichGarbageHasTakenThePlaceOfAShard(int shards) {
+        ShardId lost =
+                IntStream.range(0, shards).mapToObj(_ -> store(drive)).toList().getLast();
+        census.dueRanges.add(ALL);
+        runElevenPages(audit(Duration.ofHours(1)));
+        assertThat(scans.checkedShards).isZero();
+
+        drives.on(drive).remove(lost);
+        drives.on(drive).add(ShardId.create(lost.createdAt()));
+        census.dueRanges.add(ALL);
+        runElevenPages(audit(Duration.ofHours(1)));
+
+        assertThat(reported).containsExactly(lost);
+        assertThat(scans.checkedShards).isEqualTo(10);
+    }
+
     private static void runElevenPages(PlacementAudit audit) {
         for (int page = 0; page < 11; page++) {
             audit.run();
@@ -104,7 +125,8 @@ class PlacementAuditTest {
     }
 
     private ShardId store(DriveId on) {
-        ShardId shard = ShardId.create(Instant.EPOCH);
+        ShardId shard = ShardId.create(Instant.ofEpochSecond(catalogue.blobs.size()));
+        drives.on(on).add(shard);
         catalogue.live(FakeCatalogue.layout(RedundancyScheme.copies(1), Map.of(0, new ShardPlacement(on, shard))));
         return shard;
     }
@@ -125,25 +147,16 @@ class PlacementAuditTest {
         Peers peers = new Peers();
         return new PlacementAudit(
                 census.channel,
-                catalogue,
+                scans.comparer,
                 peers,
-                peers,
+                scans,
                 () -> ClusterView.of(1, false, List.of(node())),
                 NodeId.create(),
-                new PlacementAuditSettings(every, 3, Duration.ZERO, Duration.ZERO),
+                new PlacementAuditSettings(every, Duration.ZERO, Duration.ZERO),
                 InstantSource.system());
     }
 
-    private final class Peers implements ShardInspector, ShardPlacementClient {
-        @Override
-        public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
-            assertThat(asked).isEqualTo(drive);
-            if (!driveAnswers) {
-                throw new ShardException(ShardFailure.UNREACHABLE, "no answer");
-            }
-            return shards.stream().filter(missing::contains).collect(Collectors.toSet());
-        }
-
+    private final class Peers implements ShardPlacementClient {
         @Override
         public int noteBroken(DriveId on, List<ShardId> shards, String reason) {
             if (reportsFail) {
@@ -151,11 +164,6 @@ class PlacementAuditTest {
             }
             reported.addAll(shards);
             return shards.size();
-        }
-
-        @Override
-        public Report report(DriveId asked) {
-            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -43,9 +43,6 @@ public final class FakeCatalogue implements BlobCatalogue {
     /** Shards that a repair has found intact. */
     public final Set<ShardId> intact = ConcurrentHashMap.newKeySet();
 
-    /** How many shards repairs have left behind on any drive. */
-    public long abandonedShards;
-
     /** Whether the space of replaced shards was needed at once. */
     public final Set<Boolean> neededSpace = new HashSet<>();
 
@@ -166,12 +163,6 @@ public final class FakeCatalogue implements BlobCatalogue {
         return shards.stream()
                 .filter(shard -> old.contains(shard) && !referred.contains(shard))
                 .collect(Collectors.toSet());
-    }
-
-    @Override
-    public long settleAbandonedShards(DriveId drive, long swept) {
-        abandonedShards -= swept;
-        return abandonedShards;
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.anvil.gc.expire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
-import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.Upload;
@@ -15,23 +15,40 @@ import dev.anvil.catalogue.listing.UploadPage;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.gc.LeasedTasks;
+import dev.anvil.gc.lease.LeaseLostException;
 import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.metadata.v1.AdvanceLifecycleRequest;
+import dev.anvil.metadata.v1.AdvanceLifecycleResponse;
+import dev.anvil.metadata.v1.FeedCatalogueGrpc;
+import dev.anvil.metadata.v1.LifecycleProgress;
+import dev.anvil.metadata.v1.ScanCatalogueGrpc;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.testkit.FakeChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExpirationHandlerTest {
     private static final Instant NOW = Instant.parse("2026-11-20T00:00:00Z");
+    private static final String FIFTY_DAYS = """
+            <LifecycleConfiguration><Rule><ID>r</ID><Status>Enabled</Status><Prefix/>
+            <Expiration><Days>50</Days></Expiration>
+            <NoncurrentVersionExpiration><NoncurrentDays>50</NoncurrentDays></NoncurrentVersionExpiration>
+            </Rule></LifecycleConfiguration>""";
     private static final Task TASK = LeasedTasks.of(TaskType.EXPIRE, "photos", NOW);
 
     /**
@@ -44,10 +61,48 @@ final class ExpirationHandlerTest {
         private final List<ObjectSummary> versions = new ArrayList<>();
         private final List<UploadEntry> uploads = new ArrayList<>();
         private final List<String> gone = new ArrayList<>();
-        private Optional<LifecycleRules> rules = Optional.empty();
+        private Optional<String> rules = Optional.empty();
+        private final BucketId id = BucketId.create();
+        private final List<String> events = new ArrayList<>();
+        private final Map<String, Long> due = new HashMap<>();
+        private LifecycleProgress progress = LifecycleProgress.getDefaultInstance();
+        private int firstEvent;
+        private int listed;
+        private boolean locked;
+        private final FakeChannel channel = new FakeChannel()
+                .on(ScanCatalogueGrpc.getAdvanceLifecycleMethod(), this::advance)
+                .on(FeedCatalogueGrpc.getOpenFeedMethod(), _ -> eventsFrom(events.size()))
+                .on(
+                        FeedCatalogueGrpc.getReadFeedMethod(),
+                        request -> eventsFrom(Integer.parseInt(request.getCursor())));
         private Runnable afterDeletion = () -> {};
 
+        private EventPage eventsFrom(int position) {
+            if (position < firstEvent) {
+                throw RefusalReason.CURSOR_EXPIRED.failure();
+            }
+            EventPage.Builder page = EventPage.newBuilder().setCursor(String.valueOf(events.size()));
+            events.stream()
+                    .skip(position)
+                    .forEach(key -> page.addEventsBuilder().setKey(key));
+            return page.build();
+        }
+
+        private AdvanceLifecycleResponse advance(AdvanceLifecycleRequest request) {
+            progress = request.hasProgress() ? request.getProgress() : progress;
+            due.putAll(request.getDueMillisMap());
+            due.values().removeIf(millis -> millis == 0);
+            return AdvanceLifecycleResponse.newBuilder()
+                    .setProgress(progress)
+                    .addAllDueKeys(due.entrySet().stream()
+                            .filter(key -> key.getValue() <= request.getNowMillis())
+                            .map(Map.Entry::getKey)
+                            .toList())
+                    .build();
+        }
+
         void add(String key, int version, boolean latest, boolean marker, int daysAgo) {
+            events.add(key);
             versions.add(new ObjectSummary(
                     new ObjectKey(key),
                     version(version),
@@ -63,15 +118,14 @@ final class ExpirationHandlerTest {
 
         @Override
         public Optional<BucketLifecycle> find(String name) {
-            return name.equals("photos")
-                    ? Optional.of(new BucketLifecycle(BucketId.create(), rules))
-                    : Optional.empty();
+            return name.equals("photos") ? Optional.of(new BucketLifecycle(id, rules)) : Optional.empty();
         }
 
         @Override
-        public VersionPage versions(BucketId bucket, String prefix, String afterKey, String afterVersion) {
+        public VersionPage versions(BucketId bucket, String prefix, String afterKey, String afterVersion, int limit) {
             List<ObjectSummary> left = versions.stream()
-                    .dropWhile(version -> version.key().value().compareTo(afterKey) < 0)
+                    .dropWhile(version -> version.key().value().compareTo(afterKey) < (afterVersion.isEmpty() ? 1 : 0))
+                    .filter(version -> version.key().value().startsWith(prefix))
                     .toList();
             int marker = left.stream()
                     .map(version -> version.key().value() + version.version())
@@ -80,6 +134,7 @@ final class ExpirationHandlerTest {
             // If the version of the marker was deleted, all versions of its key are listed again.
             List<ObjectSummary> following = left.subList(marker + 1, left.size());
             List<ListEntry> page = List.copyOf(following.subList(0, Math.min(SMALL_PAGE, following.size())));
+            listed += page.size();
             return following.size() <= SMALL_PAGE
                     ? new VersionPage(page, false, "", "")
                     : new VersionPage(
@@ -101,11 +156,15 @@ final class ExpirationHandlerTest {
 
         @Override
         public int delete(BucketId bucket, List<DeletionRequest> deletions) {
+            if (locked) {
+                return 0;
+            }
             deletions.forEach(deletion -> {
                 assertThat(deletion.preconditions().ifUnmodifiedSince()).isNotNull();
                 VersionId id = deletion.version();
                 versions.removeIf(version -> version.key().equals(deletion.key())
                         && (id == null ? version.latest() : version.version().equals(id)));
+                events.add(deletion.key().value());
                 gone.add(deletion.key() + (id == null ? "" : "@v" + Long.parseLong(id.value(), 16)));
             });
             afterDeletion.run();
@@ -134,15 +193,17 @@ final class ExpirationHandlerTest {
     }
 
     private TaskOutcome expire(String rules, Instant byWorker, Instant byQueue) throws InterruptedException {
-        contents.rules = Optional.of(
-                LifecycleDocumentParser.parse("<LifecycleConfiguration><Rule><ID>r</ID><Status>Enabled</Status>" + rules
-                        + "</Rule></LifecycleConfiguration>"));
+        contents.rules = Optional.of("<LifecycleConfiguration><Rule><ID>r</ID><Status>Enabled</Status>" + rules
+                + "</Rule></LifecycleConfiguration>");
         return handler(byWorker).handle(LeasedTasks.of(1, TaskType.EXPIRE, "photos", NOW, byQueue), () -> true);
     }
 
     private ExpirationHandler handler(Instant now) {
         return new ExpirationHandler(
-                contents, new ExpirationSettings(Duration.ofHours(1), Duration.ZERO, Duration.ofDays(1)), () -> now);
+                contents.channel,
+                contents,
+                new ExpirationSettings(Duration.ofHours(1), Duration.ZERO, Duration.ofDays(1), 20),
+                () -> now);
     }
 
     @Test
@@ -244,5 +305,84 @@ final class ExpirationHandlerTest {
         assertThat(handler(NOW).handle(TASK, () -> true)).isInstanceOf(TaskOutcome.Postponed.class);
         assertThat(handler(NOW).handle(LeasedTasks.of(TaskType.EXPIRE, "gone", NOW), () -> true))
                 .isInstanceOf(TaskOutcome.Done.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 200})
+    void largeBucketReadsOnlyTheKeysThatAreDueOrHaveChanged(int others) throws InterruptedException {
+        contents.add("a", 1, true, false, 48);
+        contents.add("b", 2, true, true, 46);
+        contents.add("b", 1, false, false, 47);
+        beginToFollow(others);
+
+        assertThat(versionsReadOnDay(1)).isZero();
+        contents.add("restored", 1, true, false, 99);
+        assertThat(versionsReadOnDay(2)).isEqualTo(2);
+        assertThat(contents.gone).containsExactly("restored", "a");
+        assertThat(versionsReadOnDay(4) + versionsReadOnDay(5)).isEqualTo(3);
+        assertThat(contents.gone).endsWith("b@v1", "b@v2");
+        assertThat(contents.due).isEmpty();
+
+        assertThat(versionsReadOnDay(30)).as("the next scan").isEqualTo(others);
+        assertThat(versionsReadOnDay(49)).isZero();
+        assertThat(versionsReadOnDay(50)).isEqualTo(others);
+        assertThat(contents.versions).isEmpty();
+    }
+
+    @Test
+    void dueKeyIsEvaluatedAgainAndWaitsForItsLock() throws InterruptedException {
+        contents.add("a", 1, true, false, 49);
+        contents.add("b", 1, true, false, 49);
+        beginToFollow(20);
+        contents.versions.removeFirst();
+        contents.add("a", 2, true, false, 0);
+        contents.events.clear();
+
+        contents.locked = true;
+        assertThat(versionsReadOnDay(1)).isEqualTo(2);
+        contents.locked = false;
+        assertThat(versionsReadOnDay(2)).isOne();
+        assertThat(contents.gone).containsExactly("b");
+    }
+
+    @Test
+    void gapInTheFeedAndNewRulesCauseAScan() throws InterruptedException {
+        beginToFollow(20);
+        contents.add("z", 1, true, false, 99);
+        contents.firstEvent = contents.events.size();
+        assertThat(versionsReadOnDay(1)).isEqualTo(21);
+        assertThat(contents.gone).containsExactly("z");
+
+        expire("<Prefix/><Expiration><Date>2020-01-01T00:00:00Z</Date></Expiration>");
+        assertThat(contents.versions).isEmpty();
+    }
+
+    @Test
+    void interruptedScanContinuesWithTheKeyThatItHadBegun() throws InterruptedException {
+        contents.add("a", 1, true, false, 99);
+        contents.add("b", 1, true, false, 0);
+        contents.add("c", 1, true, false, 0);
+        contents.add("d", 2, true, true, 99);
+        contents.add("d", 1, false, false, 99);
+        contents.rules = Optional.of(FIFTY_DAYS);
+        assertThatThrownBy(() -> handler(NOW).handle(TASK, () -> contents.listed <= 4))
+                .isInstanceOf(LeaseLostException.class);
+
+        assertThat(versionsReadOnDay(0)).isEqualTo(2);
+        assertThat(contents.gone).containsExactly("a", "d@v1");
+    }
+
+    /** The first scan finds that the bucket is large. */
+    private void beginToFollow(int others) throws InterruptedException {
+        IntStream.range(100, 100 + others).forEach(key -> contents.add("other" + key, 1, true, false, 0));
+        contents.rules = Optional.of(FIFTY_DAYS);
+        assertThat(versionsReadOnDay(0) + versionsReadOnDay(0)).isEqualTo(2 * contents.versions.size());
+    }
+
+    private int versionsReadOnDay(int day) throws InterruptedException {
+        Instant now = NOW.plus(Duration.ofDays(day));
+        contents.listed = 0;
+        handler(now).handle(LeasedTasks.of(1, TaskType.EXPIRE, "photos", NOW, now), () -> true);
+        return contents.listed;
     }
 }

@@ -7,7 +7,9 @@ import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
+import dev.anvil.gc.blob.FakeScans;
 import dev.anvil.gc.lease.LeaseLostException;
+import dev.anvil.metadata.v1.SweepProgress;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
@@ -28,8 +30,10 @@ class GarbageSweepTest {
     private final FakeDrives drives = new FakeDrives();
     private final DriveId drive = drives.add();
     private final SweepSettings settings = new SweepSettings(Duration.ZERO, 10, Duration.ZERO, 0.01, 3);
-    private final GarbageSweep sweep =
-            new GarbageSweep(catalogue, this::list, drives, settings, InstantSource.system());
+    private final FakeScans scans = new FakeScans(catalogue, drives);
+    private int listings;
+    private final GarbageSweep sweep = new GarbageSweep(
+            scans.channel, scans.comparer, catalogue, this::list, drives, settings, InstantSource.system());
 
     @Test
     void deletesOldUnreferencedShards() throws InterruptedException {
@@ -94,23 +98,23 @@ class GarbageSweepTest {
     void emptiesADriveWhoseShardsWereRepairedWhileItWasAway() throws InterruptedException {
         referred(10);
         orphans(350);
-        catalogue.abandonedShards = 350;
+        scans.abandonedShards = 350;
 
         assertThat(sweep.sweep(drive, () -> true)).isEqualTo(350);
 
         assertThat(drives.on(drive)).hasSize(10);
-        assertThat(catalogue.abandonedShards).as("the allowance is used up").isZero();
+        assertThat(scans.abandonedShards).as("the allowance is used up").isZero();
     }
 
     @Test
     void stopsIfRepairsDoNotExplainTheGarbage() {
         orphans(54);
-        catalogue.abandonedShards = 50;
+        scans.abandonedShards = 50;
 
         assertThatThrownBy(() -> sweep.sweep(drive, () -> true)).isInstanceOf(TooManyUnknownShardsException.class);
 
         assertThat(drives.on(drive)).hasSize(54);
-        assertThat(catalogue.abandonedShards).isEqualTo(50);
+        assertThat(scans.abandonedShards).isEqualTo(50);
     }
 
     @Test
@@ -141,13 +145,67 @@ class GarbageSweepTest {
         orphans(2);
         int[] calls = {0};
 
-        // The lease is lost after more than three pages were listed and before anything is deleted.
         assertThatThrownBy(() -> sweep.sweep(drive, () -> calls[0]++ < 4)).isInstanceOf(LeaseLostException.class);
 
         assertThat(drives.on(drive)).hasSize(32);
     }
 
+    @Test
+    void listsNothingIfTheSummariesMatch() throws InterruptedException {
+        referred(1_000);
+
+        assertThat(sweep.sweep(drive, () -> true)).isZero();
+        assertThat(listings).isZero();
+    }
+
+    @Test
+    void endsAlthoughEveryAttemptIsInterrupted() throws InterruptedException {
+        List<ShardId> needed = referred(100);
+        orphans(3, Instant.ofEpochSecond(509));
+        int interruptions = 0;
+        do {
+            int[] steps = {0};
+            try {
+                sweep.sweep(drive, () -> steps[0]++ < 60);
+            } catch (LeaseLostException _) {
+                interruptions++;
+            }
+        } while (drives.count() > 100 && interruptions < 20);
+
+        assertThat(interruptions).isBetween(3, 10);
+        assertThat(drives.on(drive)).containsExactlyElementsOf(needed);
+    }
+
+    @Test
+    void storedSummariesHideNeitherLostRowsNorAbandonedShards() throws InterruptedException {
+        referred(92);
+        sweep.sweep(drive, () -> true);
+        catalogue.blobs.clear();
+        // Only the summary of the last two shards expires.
+        scans.stored.remove(90_000L);
+
+        assertThatThrownBy(() -> sweep.sweep(drive, () -> true)).hasMessageContaining("92 of the 92");
+        assertThat(drives.on(drive)).hasSize(92);
+
+        drives.on(drive).removeIf(shard -> shard.createdAt().getEpochSecond() >= 90);
+        scans.abandonedShards = 90;
+        assertThat(sweep.sweep(drive, () -> true)).isEqualTo(90);
+    }
+
+    @Test
+    void largeDriveCollectsItsGarbageForAWeek() throws InterruptedException {
+        for (int days : List.of(3, 10)) {
+            orphans(1, Instant.now().minus(Duration.ofDays(days)));
+            scans.sweeps.put(
+                    drive.toString(),
+                    SweepProgress.newBuilder().setOldShards(1_000_000).build());
+
+            assertThat(sweep.sweep(drive, () -> true)).isEqualTo(days == 3 ? 0 : 2);
+        }
+    }
+
     private DriveContentsClient.Page list(DriveId requested, Optional<ShardId> after, int limit) {
+        listings++;
         List<ShardId> all = drives.on(requested).stream()
                 .filter(shard -> after.isEmpty() || shard.compareTo(after.get()) > 0)
                 .toList();

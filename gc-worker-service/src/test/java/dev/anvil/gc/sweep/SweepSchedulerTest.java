@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
+import dev.anvil.gc.blob.FakeScans;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.testkit.Seed;
 import java.time.Duration;
@@ -22,7 +24,9 @@ class SweepSchedulerTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final FakeDrives drives = new FakeDrives();
-    private final Set<DriveId> own = Set.of(drives.add(), drives.add(), drives.add());
+    private final FakeScans scans = new FakeScans(new FakeCatalogue(), drives);
+    private final ShardId unknown = ShardId.create(Instant.EPOCH);
+    private final Set<DriveId> own = Set.of(drives.add(unknown), drives.add(unknown), drives.add(unknown));
     private final List<DriveId> swept = new ArrayList<>();
     private final long seed = Seed.value();
     private Instant now = Instant.EPOCH;
@@ -30,6 +34,8 @@ class SweepSchedulerTest {
 
     private final SweepScheduler schedule = new SweepScheduler(
             new GarbageSweep(
+                    scans.channel,
+                    scans.comparer,
                     new FakeCatalogue(),
                     (drive, _, _) -> {
                         swept.add(drive);

@@ -2,6 +2,8 @@ package dev.anvil.blob;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -35,6 +37,14 @@ public interface DriveContentsClient {
 
         public SequencedSet<ShardId> shards() {
             return lengths.sequencedKeySet();
+        }
+
+        /** Returns this page of a listing that ends before the shards of that time. */
+        public Page before(Instant time) {
+            SequencedMap<ShardId, Long> earlier = new LinkedHashMap<>(lengths);
+            boolean ended =
+                    earlier.keySet().removeIf(shard -> !shard.createdAt().isBefore(time));
+            return new Page(earlier, more && !ended);
         }
 
         /** Returns the shard after which the next page begins. */

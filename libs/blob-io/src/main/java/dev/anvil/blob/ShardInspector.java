@@ -2,6 +2,7 @@ package dev.anvil.blob;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardSummary;
 import java.util.List;
 import java.util.Set;
 
@@ -9,6 +10,9 @@ import java.util.Set;
 public interface ShardInspector {
     /** Returns those of the shards that the drive lacks or has only in part. */
     Set<ShardId> missing(DriveId drive, List<ShardId> shards);
+
+    /** Returns whether the drive has exactly these shards in a range of times, and knows none to be corrupt. */
+    boolean matches(DriveId drive, long fromMillis, long untilMillis, ShardSummary expected);
 
     /** Returns the damage that the drive has detected itself. */
     Report report(DriveId drive);

@@ -1,6 +1,7 @@
 package dev.anvil.model;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -31,6 +32,11 @@ public record ShardId(UUID value) implements Comparable<ShardId> {
         }
         UUID id = blob.value();
         return new ShardId(new UUID(withoutNumber(id) | number, id.getLeastSignificantBits()));
+    }
+
+    /** Returns the id after which a listing of the shards from this time on begins, or empty for the beginning. */
+    public static Optional<ShardId> lastBefore(long millis) {
+        return millis <= 0 ? Optional.empty() : Optional.of(new ShardId(new UUID((millis - 1) << 16 | 0x7fff, -1)));
     }
 
     /** Returns whether this id was derived from the id of the blob. */

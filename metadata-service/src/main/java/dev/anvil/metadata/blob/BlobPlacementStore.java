@@ -211,17 +211,6 @@ public final class BlobPlacementStore {
                 where blob_id = ? and damaged_shards && ?::uuid[]""", ids, blob.value(), ids);
     }
 
-    /** Returns how many shards repairs have left behind on the drive, after subtracting the swept ones. */
-    public long settleAbandonedShards(DriveId drive, long swept) {
-        if (swept < 0) {
-            throw ServiceFailure.invalid("the number of swept shards must not be negative: " + swept);
-        }
-        return database.value(Long.class, """
-                with settled as (
-                    update abandoned_shards set shards = greatest(0, shards - ?) where drive_id = ? returning shards)
-                select coalesce(max(shards), 0) from settled""", swept, drive.value());
-    }
-
     /** Placements of the live blobs after the given one, ordered by id. */
     public List<BlobPlacement> placements(@Nullable BlobId after, int limit) {
         return database.statement(jdbc -> jdbc.sql("""

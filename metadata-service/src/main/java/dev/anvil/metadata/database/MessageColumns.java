@@ -1,6 +1,8 @@
 package dev.anvil.metadata.database;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import com.google.protobuf.Timestamp;
 import dev.anvil.model.Author;
 import dev.anvil.runtime.message.ProtoTimestamps;
@@ -52,5 +54,14 @@ public final class MessageColumns {
                         .setAccessKeyId(author.accessKeyId())
                         .setAccountId(author.accountId())
                         .build());
+    }
+
+    /** Reads a serialized message, which is empty for null. */
+    public static <T> T message(ResultSet row, String column, Parser<T> parser) throws SQLException {
+        try {
+            return parser.parseFrom(Objects.requireNonNullElse(row.getBytes(column), new byte[0]));
+        } catch (InvalidProtocolBufferException e) {
+            throw new SQLException("the column " + column + " is corrupt", e);
+        }
     }
 }

@@ -47,8 +47,6 @@ import dev.anvil.metadata.v1.NoteIntactShardsResponse;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
 import dev.anvil.metadata.v1.ReplaceShardsRequest;
 import dev.anvil.metadata.v1.ReplaceShardsResponse;
-import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
-import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
@@ -209,18 +207,6 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
                     read(request.getBlobId(), IdBytesConverter::blob),
                     read(request.getShardIdsList(), IdBytesConverter::shards));
             return NoteIntactShardsResponse.getDefaultInstance();
-        });
-    }
-
-    @Override
-    public void settleAbandonedShards(
-            SettleAbandonedShardsRequest request, StreamObserver<SettleAbandonedShardsResponse> observer) {
-        respond(observer, () -> {
-            long remaining =
-                    blobs.settleAbandonedShards(read(request.getDriveId(), DriveId::parse), request.getSwept());
-            return SettleAbandonedShardsResponse.newBuilder()
-                    .setRemaining(remaining)
-                    .build();
         });
     }
 

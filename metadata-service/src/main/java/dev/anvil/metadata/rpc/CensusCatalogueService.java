@@ -12,6 +12,8 @@ import dev.anvil.metadata.census.AuditRounds;
 import dev.anvil.metadata.census.CensusCounter;
 import dev.anvil.metadata.census.CensusReader;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.IdleCache;
+import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.history.SpaceReader;
 import dev.anvil.metadata.v1.AdvanceCensusRequest;
 import dev.anvil.metadata.v1.AuditRange;
@@ -26,6 +28,7 @@ import dev.anvil.metadata.v1.TakeAuditRangeRequest;
 import dev.anvil.model.DriveId;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.springframework.grpc.server.service.GrpcService;
 
@@ -37,12 +40,24 @@ final class CensusCatalogueService extends CensusCatalogueImplBase {
     private final CensusReader reader;
     private final SpaceReader space;
     private final AuditRounds audit;
+    private final IdleCache<GetCensusResponse> answers;
+    private final IdleCache<CensusStep> steps;
+    private final IdleCache<Optional<AuditRange>> dueAudits;
 
-    CensusCatalogueService(CensusCounter counter, CensusReader reader, SpaceReader space, AuditRounds audit) {
+    CensusCatalogueService(
+            CensusCounter counter,
+            CensusReader reader,
+            SpaceReader space,
+            AuditRounds audit,
+            RegionalDatabase database,
+            InstantSource clock) {
         this.counter = counter;
         this.reader = reader;
         this.space = space;
         this.audit = audit;
+        this.answers = new IdleCache<>(database, clock, answer -> answer.getCountedShare() >= 1);
+        this.steps = new IdleCache<>(database, clock, step -> step.getIdle() && step.getComplete());
+        this.dueAudits = new IdleCache<>(database, clock, Optional::isEmpty);
     }
 
     @Override
@@ -57,7 +72,7 @@ final class CensusCatalogueService extends CensusCatalogueImplBase {
             Optional<Tolerance> ofNewBlobs = request.hasNewBlobs()
                     ? Optional.of(CensusProtoConverter.tolerance(request.getNewBlobs()))
                     : Optional.empty();
-            return reader.read(drives, ofNewBlobs);
+            return answers.get(request, () -> reader.read(drives, ofNewBlobs));
         });
     }
 
@@ -66,16 +81,21 @@ final class CensusCatalogueService extends CensusCatalogueImplBase {
         respond(observer, () -> {
             DriveTopology drives = read(request.getDrives(), CensusProtoConverter::topology);
             counter.forgetLosses(read(request.getAwaitedDrivesList(), CensusProtoConverter::drives));
-            return request.getSkipCount() ? counter.shareLosses(drives) : counter.advance(drives);
+            return request.getSkipCount()
+                    ? counter.shareLosses(drives)
+                    : steps.get(drives, () -> counter.advance(drives));
         });
     }
 
     @Override
     public void takeAuditRange(TakeAuditRangeRequest request, StreamObserver<AuditRange> observer) {
-        respond(
-                observer,
-                () -> audit.take(Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds())))
-                        .orElseGet(AuditRange::getDefaultInstance));
+        respond(observer, () -> {
+            Duration interval = Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds()));
+            Optional<AuditRange> due = interval.toHours() == 0
+                    ? audit.take(interval)
+                    : dueAudits.get(interval.toHours(), () -> audit.take(interval));
+            return due.orElseGet(AuditRange::getDefaultInstance);
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.upkeep;
 
+import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.feed.FeedUpkeep;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.random.RandomGenerator;
 
 /** One round of upkeep of the regional catalogue. */
 public final class Upkeep {
@@ -28,11 +28,13 @@ public final class Upkeep {
     /** Replicas of versions that were deleted for good are refused for this long, also after a site was away. */
     private static final Duration DELETION_MEMORY = Duration.ofDays(30);
 
+    /** Longer than the usual absence of a drive, for which a reclaim waits. */
+    private static final Duration OVERDUE = Duration.ofDays(7);
+
     private final RegionalDatabase database;
     private final RegionalUsageStore usage;
     private final Optional<ReportedUsageRows> reported;
     private final Duration commitRetention;
-    private final OverdueReclaimScheduler overdueReclaims;
     private long knownEpoch;
     private long roundsSinceEpoch;
 
@@ -45,7 +47,6 @@ public final class Upkeep {
         this.database = database;
         this.usage = usage;
         this.commitRetention = commitRetention;
-        this.overdueReclaims = new OverdueReclaimScheduler(database, RandomGenerator.getDefault());
     }
 
     /** Executes all steps, also if one of them fails. Throws the first failure at the end. */
@@ -60,7 +61,8 @@ public final class Upkeep {
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
                 () -> repeat("forget_refusals"),
                 () -> repeat("release_kept_blobs"),
-                overdueReclaims::scheduleReclaims,
+                () -> repeat("reclaim_overdue_blobs", OVERDUE),
+                () -> repeat("forget_lifecycle_keys", LifecycleRules.SCAN_INTERVAL),
                 () -> reported.ifPresent(rows -> rows.report(usage)),
                 this::advanceEpoch);
         RuntimeException failure = null;

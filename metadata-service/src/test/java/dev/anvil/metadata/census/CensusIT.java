@@ -15,11 +15,13 @@ import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.DriveTopology.Member;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.blob.ScanStore;
 import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.metadata.v1.CensusGroup;
 import dev.anvil.metadata.v1.CensusGroup.Condition;
 import dev.anvil.metadata.v1.CensusStep;
 import dev.anvil.metadata.v1.GetCensusResponse;
+import dev.anvil.metadata.v1.SweepProgress;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -65,6 +67,7 @@ class CensusIT {
     private final CensusCounter counter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ofHours(1));
     private final CensusCounter slowCounter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ZERO);
     private final AuditRounds audit = new AuditRounds(CATALOGUE.database);
+    private final ScanStore scans = new ScanStore(CATALOGUE.database, RegionalCatalogue.RULES);
     private final Instant start = Instant.now().minus(Duration.ofHours(2));
     private int created;
 
@@ -253,7 +256,8 @@ class CensusIT {
 
         assertThat(read().degraded()).isEqualTo(BlobCount.ZERO);
         assertThat(countAll().getNeededDrivesList()).isEmpty();
-        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(0), 10)).isEqualTo(20);
+        scans.saveSweep(drive(0), SweepProgress.getDefaultInstance(), 10);
+        assertThat(scans.sweep(drive(0)).getAbandoned()).isEqualTo(20);
     }
 
     @Test
@@ -267,8 +271,8 @@ class CensusIT {
 
         assertThat(CATALOGUE.blobs.forgetShards(Map.of(blob.blob(), shards))).hasSize(1);
 
-        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(0), 0)).isOne();
-        assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(1), 0)).isZero();
+        assertThat(scans.sweep(drive(0)).getAbandoned()).isOne();
+        assertThat(scans.sweep(drive(1)).getAbandoned()).isZero();
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
+import dev.anvil.metadata.v1.ScanCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UploadCatalogueGrpc;
@@ -48,6 +49,7 @@ class MalformedRequestsIT {
             CensusCatalogueGrpc.getServiceDescriptor(),
             ObjectCatalogueGrpc.getServiceDescriptor(),
             RegionCatalogueGrpc.getServiceDescriptor(),
+            ScanCatalogueGrpc.getServiceDescriptor(),
             TaskQueueGrpc.getServiceDescriptor(),
             TenantCatalogueGrpc.getServiceDescriptor(),
             UploadCatalogueGrpc.getServiceDescriptor(),

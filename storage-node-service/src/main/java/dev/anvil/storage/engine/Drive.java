@@ -2,6 +2,7 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardSummary;
 import dev.anvil.model.Urgency;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
@@ -467,6 +468,21 @@ public final class Drive implements AutoCloseable {
      */
     public List<SealedShard> list(Optional<ShardId> after, int limit) {
         return executor.read(() -> index.page(after.orElse(null), limit));
+    }
+
+    /** Summarizes the first sealed shards whose ids have a time in a range, which excludes its end. */
+    public ShardSummary summarize(long fromMillis, long untilMillis, long limit) {
+        return executor.read(() -> {
+            ShardSummary[] summary = {ShardSummary.EMPTY};
+            index.forEachShard(ShardId.lastBefore(fromMillis).orElse(null), shard -> {
+                boolean isInRange = shard.id().createdAt().toEpochMilli() < untilMillis;
+                if (isInRange && shard.isSealed()) {
+                    summary[0] = summary[0].plus(shard.id(), !quarantine.contains(shard.id()));
+                }
+                return isInRange && summary[0].count() < limit;
+            });
+            return summary[0];
+        });
     }
 
     /** Returns the shards that are missing or corrupt. */

@@ -2,6 +2,7 @@ package dev.anvil.storage.rpc;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardSummary;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
@@ -31,6 +32,8 @@ import dev.anvil.storage.v1.OpenDriveRequest;
 import dev.anvil.storage.v1.ReadShardRequest;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
+import dev.anvil.storage.v1.SummarizeShardsRequest;
+import dev.anvil.storage.v1.SummarizeShardsResponse;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
@@ -201,6 +204,24 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                     .call(Urgency.BACKGROUND, () -> drive.missing(shards))
                     .forEach(shard -> response.addMissing(IdProtoConverter.bytes(shard)));
             out.onNext(response.build());
+            out.onCompleted();
+        });
+    }
+
+    @Override
+    public void summarizeShards(SummarizeShardsRequest request, StreamObserver<SummarizeShardsResponse> out) {
+        handle(out, () -> {
+            Drive drive = drive(request.getDriveId());
+            IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
+            ShardSummary summary = drive.budget()
+                    .call(
+                            Urgency.BACKGROUND,
+                            () -> drive.summarize(
+                                    request.getFromMillis(), request.getUntilMillis(), request.getLimit()));
+            out.onNext(SummarizeShardsResponse.newBuilder()
+                    .setCount(summary.count())
+                    .setHash(summary.hash())
+                    .build());
             out.onCompleted();
         });
     }

@@ -8,6 +8,7 @@ import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardSummary;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
@@ -386,6 +387,13 @@ class DriveTest {
             assertReadable(whole);
             assertThat(drive.contains(cut.id())).isFalse();
             assertThat(drive.missing(List.of(whole.id(), cut.id()))).containsExactly(cut.id());
+            long millis = whole.id().createdAt().toEpochMilli();
+            assertThat(drive.summarize(millis, millis + 1, 9))
+                    .isEqualTo(drive.summarize(0, Long.MAX_VALUE, 9))
+                    .isEqualTo(ShardSummary.of(List.of(whole.id())));
+            assertThat(drive.summarize(0, millis, 9))
+                    .isEqualTo(drive.summarize(millis + 1, Long.MAX_VALUE, 9))
+                    .isEqualTo(ShardSummary.EMPTY);
             assertThat(drive.status().warnings()).isEmpty();
         }
     }
@@ -630,6 +638,8 @@ class DriveTest {
             }
         }
         assertThat(found).isNotEmpty();
+        assertThat(drive.summarize(0, Long.MAX_VALUE, 1_000))
+                .isNotEqualTo(ShardSummary.of(all.stream().map(Shard::id).toList()));
         delete(found.toArray(new ShardId[0]));
         assertThat(drive.corrupt(10)).isEmpty();
     }

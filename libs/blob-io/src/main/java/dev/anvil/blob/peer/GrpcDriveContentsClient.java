@@ -8,6 +8,7 @@ import dev.anvil.blob.ShardInspector;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardSummary;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.CheckShardsRequest;
@@ -17,6 +18,8 @@ import dev.anvil.storage.v1.ListShardsRequest;
 import dev.anvil.storage.v1.ListShardsResponse;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.ShardServiceGrpc.ShardServiceFutureStub;
+import dev.anvil.storage.v1.SummarizeShardsRequest;
+import dev.anvil.storage.v1.SummarizeShardsResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -94,6 +97,19 @@ public final class GrpcDriveContentsClient implements DriveContentsClient, Shard
                     call(drive, "checked", node -> node.checkShards(request)).getMissingList()));
         }
         return missing;
+    }
+
+    @Override
+    public boolean matches(DriveId drive, long fromMillis, long untilMillis, ShardSummary expected) {
+        SummarizeShardsRequest request = SummarizeShardsRequest.newBuilder()
+                .setDriveId(drive.toString())
+                .setCatalogue(StampProtoConverter.message(catalogue.get()))
+                .setFromMillis(fromMillis)
+                .setUntilMillis(untilMillis)
+                .setLimit(expected.count() + 1)
+                .build();
+        SummarizeShardsResponse found = call(drive, "summarized", node -> node.summarizeShards(request));
+        return expected.equals(new ShardSummary(found.getCount(), found.getHash()));
     }
 
     @Override

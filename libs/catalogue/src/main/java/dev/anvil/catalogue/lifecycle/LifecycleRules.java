@@ -1,6 +1,7 @@
 package dev.anvil.catalogue.lifecycle;
 
 import dev.anvil.catalogue.lifecycle.LifecycleRule.Expiration;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -11,12 +12,22 @@ import java.util.stream.Stream;
 
 /** The lifecycle rules of a bucket, and their decisions about single versions. */
 public record LifecycleRules(List<LifecycleRule> rules) {
+    /** How often all versions of a large bucket are evaluated, and not only the keys that are due or have changed. */
+    public static final Duration SCAN_INTERVAL = Duration.ofDays(30);
+
     public LifecycleRules {
         rules = List.copyOf(rules);
     }
 
     /** The time at which an action is due, and the id of the rule that demands it. */
     public record Due(Instant when, String rule) {}
+
+    /** Returns the enabled rules that do more than abort uploads. */
+    public LifecycleRules forVersions() {
+        return new LifecycleRules(enabledRules()
+                .filter(rule -> rule.expiration() != null || rule.noncurrent() != null)
+                .toList());
+    }
 
     /** Returns the prefix that all enabled rules share. No rule applies to a key outside of it. */
     public String commonPrefix() {
@@ -55,37 +66,36 @@ public record LifecycleRules(List<LifecycleRule> rules) {
         };
     }
 
-    /** Returns whether a delete marker expires that is the only version of its object. */
-    public boolean isDeleteMarkerDue(LifecycleCalendar calendar, String key, Instant modified, Instant now) {
+    /** Returns when a delete marker expires that is the only version of its object. */
+    public Optional<Instant> deleteMarkerExpiration(LifecycleCalendar calendar, String key, Instant modified) {
         return enabledRules()
                 .filter(rule -> key.startsWith(rule.filter().prefix()))
-                .anyMatch(rule -> rule.expiration() instanceof Expiration.ExpiredDeleteMarkers
-                        || dueDate(calendar, rule, modified)
-                                .filter(due -> !due.when().isAfter(now))
-                                .isPresent());
+                .flatMap(rule -> rule.expiration() instanceof Expiration.ExpiredDeleteMarkers
+                        ? Stream.of(Instant.EPOCH)
+                        : dueDate(calendar, rule, modified).map(Due::when).stream())
+                .min(Comparator.naturalOrder());
     }
 
     /**
-     * Returns whether a noncurrent version expires.
+     * Returns when a noncurrent version expires, unless that is after {@code horizon}.
      *
      * @param since when the version became noncurrent
      * @param newer the number of newer noncurrent versions
      */
-    public boolean isNoncurrentDue(
+    public Optional<Instant> noncurrentExpiration(
             LifecycleCalendar calendar,
             String key,
             long size,
             Instant since,
             int newer,
-            Instant now,
+            Instant horizon,
             Supplier<Map<String, String>> tags) {
-        return enabledRules().anyMatch(rule -> {
-            LifecycleRule.NoncurrentExpiration expiration = rule.noncurrent();
-            return expiration != null
-                    && newer >= expiration.newerVersions()
-                    && !calendar.due(since, expiration.days()).isAfter(now)
-                    && rule.filter().matches(key, size, tags);
-        });
+        return enabledRules()
+                .flatMap(rule -> Stream.ofNullable(rule.noncurrent())
+                        .filter(expiration -> newer >= expiration.newerVersions())
+                        .map(expiration -> calendar.due(since, expiration.days()))
+                        .filter(due -> !due.isAfter(horizon) && rule.filter().matches(key, size, tags)))
+                .min(Comparator.naturalOrder());
     }
 
     /** Returns whether an incomplete multipart upload is aborted. */

@@ -47,22 +47,24 @@ final class LifecycleRulesTest {
     @Test
     void noncurrentVersionsExpireByAgeAndNumber() {
         Instant now = Instant.parse("2026-11-23T00:00:00Z");
-        assertThat(RULES.isNoncurrentDue(LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 1, now, Map::of))
-                .isTrue();
-        assertThat(RULES.isNoncurrentDue(LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 0, now, Map::of))
-                .isFalse();
-        assertThat(RULES.isNoncurrentDue(
+        assertThat(RULES.noncurrentExpiration(LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 1, now, Map::of))
+                .isPresent();
+        assertThat(RULES.noncurrentExpiration(LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 0, now, Map::of))
+                .isEmpty();
+        assertThat(RULES.noncurrentExpiration(
                         LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 1, now.minusSeconds(1), Map::of))
-                .isFalse();
+                .isEmpty();
     }
 
     @Test
     void deleteMarkersAndUploadsExpire() {
         Instant now = Instant.parse("2026-11-22T00:00:00Z");
-        assertThat(RULES.isDeleteMarkerDue(LifecycleCalendar.DEFAULT, "a/m1", MODIFIED, now))
-                .isTrue();
-        assertThat(RULES.isDeleteMarkerDue(LifecycleCalendar.DEFAULT, "a/x", MODIFIED, now))
-                .isFalse();
+        assertThat(RULES.deleteMarkerExpiration(LifecycleCalendar.DEFAULT, "a/m1", MODIFIED)
+                        .filter(now::isAfter))
+                .isPresent();
+        assertThat(RULES.deleteMarkerExpiration(LifecycleCalendar.DEFAULT, "a/x", MODIFIED)
+                        .filter(now::isAfter))
+                .isEmpty();
         assertThat(RULES.isUploadDue(LifecycleCalendar.DEFAULT, "a/x", MODIFIED, now))
                 .isTrue();
         assertThat(RULES.isUploadDue(LifecycleCalendar.DEFAULT, "a/x", MODIFIED, now.minusSeconds(1)))

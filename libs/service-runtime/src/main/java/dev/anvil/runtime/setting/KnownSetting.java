@@ -403,8 +403,8 @@ public enum KnownSetting {
     ANVIL_AUDIT_ASK_EVERY(TASKS, "W U", SHARED, "`10s`", """
             The interval at which drives are asked for damaged shards. `0`: never"""),
     ANVIL_REBALANCE_EVERY(TASKS, "W U", SHARED, "`24h`", """
-            The interval at which [rebalancing](scaling.md#existing-objects) checks all objects if the drives
-            have not changed. `0` starts no passes"""),
+            The interval at which [rebalancing](scaling.md#existing-objects) checks recent objects, and a thirtieth of
+            the others, if the drives have not changed. `0` starts no passes"""),
     ANVIL_REBALANCE_SETTLE(TASKS, "W U", SHARED, "`1m`", "How long the drives must be unchanged before a pass starts"),
     ANVIL_REBALANCE_DIFFERENCE(TASKS, "W U", SHARED, "`0.02`", """
             By how much of their capacity the contents of two disks may differ"""),
