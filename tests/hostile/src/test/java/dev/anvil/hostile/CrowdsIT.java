@@ -192,6 +192,27 @@ class CrowdsIT {
         disperse();
     }
 
+    /** A head with a session token needs several packets. */
+    @Test
+    void aBurstOfHeadsInTwoPartsIsServed() throws Exception {
+        String request = get("signed", "small");
+        CountDownLatch connected = new CountDownLatch(1_000);
+        CountDownLatch begun = new CountDownLatch(1_000);
+        gather(1_000, _ -> {
+            try (CrowdClient client = connect()) {
+                assertThat(client.send(request).response()).startsWith(OK);
+                connected.countDown();
+                finish.await();
+                client.send(request.substring(0, 100));
+                begun.countDown();
+                begun.await();
+                assertThat(client.send(request.substring(100)).response()).startsWith(OK);
+            }
+        });
+        awaitArrival(connected);
+        disperse();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"signed", "presigned", "anonymous"})
     void twoThousandSlowDownloadsAreServed(String kind) throws Exception {

@@ -4,7 +4,6 @@ package dev.anvil.gateway.protocol.http;
 import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.http.ClientConnectionActivity;
 import dev.anvil.runtime.http.EvictingHttp11Protocol;
-import dev.anvil.runtime.port.BoundedConnectionSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,17 +36,19 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
     private ClientMemory memory = new ClientMemory(0, 0, 0);
     private int weight;
 
-    /** Connections that wait for the rest of a handshake or a head. One byte makes them as costly as a request. */
-    private BoundedConnectionSet<SocketWrapperBase<NioChannel>> unfinished = new BoundedConnectionSet<>(0);
-
     void chargeTo(ClientMemory shared, int connectionWeight) {
         memory = shared;
         weight = connectionWeight;
-        long requestBytes = ConcurrencyLimits.connectionBytes(true) + ConcurrencyLimits.OPEN_REQUEST_BYTES;
-        unfinished = new BoundedConnectionSet<>(Math.toIntExact(shared.totalBytes() / 2 / requestBytes));
         socketProperties.setAppReadBufSize(256);
         socketProperties.setAppWriteBufSize(1);
         socketProperties.setBufferPool(0);
+    }
+
+    /** One byte makes a connection as costly as a request. Such connections get half of the memory. */
+    @Override
+    protected int maxUnfinished(int connections) {
+        long requestBytes = ConcurrencyLimits.connectionBytes(true) + ConcurrencyLimits.OPEN_REQUEST_BYTES;
+        return Math.clamp(memory.totalBytes() / 2 / requestBytes, 0, connections - connections / 4);
     }
 
     private long idleBytes() {
@@ -76,33 +77,21 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
             protected void doRun() {
                 SocketWrapperBase<NioChannel> socket = socketWrapper;
                 if (socket.getSocket() instanceof ClientChannel channel) {
-                    if (channel.chargedBytes() > idleBytes()) {
-                        unfinished.remove(socket);
-                    } else if (event == SocketEvent.OPEN_READ) {
+                    ClientConnectionActivity connection = activityOf(channel);
+                    connection.setSocketWrapper((NioSocketWrapper) socket);
+                    if (event == SocketEvent.OPEN_READ && channel.chargedBytes() <= idleBytes()) {
                         chargeRequest(channel);
                     }
                     super.doRun();
-                    if (socket.getCurrentProcessor() == null && !channel.holdsBuffers()) {
+                    if (socket.isClosed() || (socket.getCurrentProcessor() == null && !channel.holdsBuffers())) {
+                        connection.markFinished();
                         channel.charge(idleBytes());
-                    } else if (!socket.isClosed() && activityOf(channel).unadmittedNanos() > 0) {
-                        unfinished
-                                .add(socket, channel.getIOChannel().socket().getRemoteSocketAddress())
-                                .ifPresent(ClientEndpoint::closeUnlessRunning);
+                    } else {
+                        connection.markUnfinished();
                     }
                 }
             }
         };
-    }
-
-    /** Frees the memory at once. The event of a shutdown would wait in line behind those of a flood. */
-    private static void closeUnlessRunning(SocketWrapperBase<NioChannel> socket) {
-        if (socket.getLock().tryLock()) {
-            try {
-                socket.close();
-            } finally {
-                socket.getLock().unlock();
-            }
-        }
     }
 
     private void chargeRequest(ClientChannel channel) {

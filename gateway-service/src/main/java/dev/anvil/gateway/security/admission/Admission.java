@@ -267,6 +267,8 @@ public final class Admission {
             lock.lock();
             try {
                 if (!hasRoom(memory.roomBytes() - bytes, 2)) {
+                    // Short downloads do not ask for room, so stalled ones could otherwise keep it for a day.
+                    var _ = evictParked(client);
                     return false;
                 }
                 heldBytes = bytes;
@@ -584,14 +586,16 @@ public final class Admission {
 
     private void admitWaiting() {
         while (!queued.isEmpty() && free() > 0) {
-            Optional<Waiter> next = queued.stream()
-                    .map(client -> client.waiters.element())
-                    .filter(waiter -> mayEnter(waiter.place))
-                    .min(FAIR_ORDER);
-            if (next.isEmpty()) {
+            Waiter waiter = null;
+            for (Client client : queued) {
+                Waiter first = client.waiters.element();
+                if (mayEnter(first.place) && (waiter == null || FAIR_ORDER.compare(first, waiter) < 0)) {
+                    waiter = first;
+                }
+            }
+            if (waiter == null) {
                 return;
             }
-            Waiter waiter = next.get();
             leaveQueue(waiter);
             admit(waiter.place);
             waiter.admitted = true;

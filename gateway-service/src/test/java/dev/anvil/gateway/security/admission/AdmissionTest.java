@@ -420,6 +420,17 @@ class AdmissionTest {
     }
 
     @Test
+    void aStalledTransferMakesRoomForOneThatHasToBeParked() {
+        Admission admission = new Admission(withPlaces(4), 3, SHORT, MinRate.NONE);
+        Upload stalled = new Upload(admission::enterAnonymously, 2);
+        assertThat(stalled.receives(0, 600).place.park(0)).isTrue();
+
+        assertThat(parkAll(admission::enterAnonymously, 2) + parkAll(admission::enterAnonymously, 2))
+                .isOne();
+        assertThat(stalled.transfer.isEvicted()).isTrue();
+    }
+
+    @Test
     void aCrowdDoesNotEndThePausedTransfersOfOthers() {
         Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
         List<Upload> paused = List.of(upload(admission, OTHER), new Upload(admission::enterAnonymously));

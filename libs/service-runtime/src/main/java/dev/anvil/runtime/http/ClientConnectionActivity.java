@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.runtime.http;
 
+import dev.anvil.runtime.port.BoundedConnectionSet;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -23,14 +24,50 @@ public final class ClientConnectionActivity {
     }
 
     private final SocketChannel socket;
+    private final BoundedConnectionSet<ClientConnectionActivity> allUnfinished;
+    private volatile boolean unfinished;
     private volatile State state = State.NEW;
     private volatile long sinceNanos = System.nanoTime();
     private volatile boolean inputShutDown;
     private volatile boolean outputShutDown;
     private volatile @Nullable NioSocketWrapper socketWrapper;
 
-    ClientConnectionActivity(SocketChannel socket) {
+    ClientConnectionActivity(SocketChannel socket, BoundedConnectionSet<ClientConnectionActivity> allUnfinished) {
         this.socket = socket;
+        this.allUnfinished = allUnfinished;
+    }
+
+    /**
+     * Called before a wait for the rest of a handshake, of a head or of a body that is discarded. If too many
+     * connections wait, the address with the most loses its oldest.
+     */
+    public void markUnfinished() {
+        if (!unfinished) {
+            unfinished = true;
+            allUnfinished
+                    .add(this, socket.socket().getRemoteSocketAddress())
+                    .ifPresent(ClientConnectionActivity::displace);
+        }
+    }
+
+    public void markFinished() {
+        if (unfinished) {
+            unfinished = false;
+            allUnfinished.remove(this);
+        }
+    }
+
+    /** Frees the memory at once if possible. The event of a shutdown waits in line behind those of a flood. */
+    private void displace() {
+        shutdownInput();
+        if (socketWrapper instanceof NioSocketWrapper wrapper
+                && wrapper.getLock().tryLock()) {
+            try {
+                wrapper.close();
+            } finally {
+                wrapper.getLock().unlock();
+            }
+        }
     }
 
     void setState(State newState) {
@@ -40,7 +77,7 @@ public final class ClientConnectionActivity {
         }
     }
 
-    void setSocketWrapper(NioSocketWrapper wrapper) {
+    public void setSocketWrapper(NioSocketWrapper wrapper) {
         socketWrapper = wrapper;
     }
 

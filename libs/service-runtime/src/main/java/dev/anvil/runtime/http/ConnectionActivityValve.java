@@ -30,12 +30,16 @@ public class ConnectionActivityValve extends ValveBase {
         ClientConnectionActivity connection = EvictingHttp11Protocol.connection(request.getCoyoteRequest());
         EvictingHttp11Protocol.limitPipelining(request.getCoyoteRequest());
         connection.setState(ClientConnectionActivity.State.PROCESSING);
+        connection.markFinished();
         request.setAttribute(CONNECTION_ATTRIBUTE, connection);
         try {
             getNext().invoke(request, response);
         } finally {
             // Tomcat discards the remaining input of this request before it reads the next head.
             connection.setState(ClientConnectionActivity.State.READING_HEAD);
+            if (!request.isFinished()) {
+                connection.markUnfinished();
+            }
         }
     }
 }

@@ -38,6 +38,7 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
      */
     static final int MAX_PIPELINED_REQUESTS = 3;
 
+    private static final int MAX_CACHED_PROCESSORS = 256;
     private static final long FULL_CHECK_MILLIS = 5;
 
     /** The index of the note with the {@link ClientConnectionActivity}. Tomcat uses the first indexes itself. */
@@ -83,8 +84,10 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     @Override
     public void start() throws Exception {
         setMaxKeepAliveRequests(MAX_REQUESTS_IN_A_ROW);
+        int connections = getMaxConnections() - SPARE_CONNECTIONS;
+        connectionLimiter.limitUnfinished(((EvictingEndpoint) getEndpoint()).maxUnfinished(connections));
         // Processors keep their buffers for request heads, which the memory of the connections has to cover.
-        setProcessorCache(HttpConnectionLimiter.maxIncompleteHeads(getMaxConnections() - SPARE_CONNECTIONS));
+        setProcessorCache(Math.clamp(connections / 4, 1, MAX_CACHED_PROCESSORS));
         super.start();
         timeoutCheck = getUtilityExecutor().scheduleWithFixedDelay(this::closeExpired, 1, 1, TimeUnit.SECONDS);
     }
@@ -118,6 +121,11 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
 
         protected ClientConnectionActivity activityOf(NioChannel channel) {
             return connectionLimiter.get(channel.getIOChannel());
+        }
+
+        /** Returns how many of the connections may be unfinished. Each of them occupies buffers in the heap. */
+        protected int maxUnfinished(int connections) {
+            return Math.min(connections / 4, MAX_CACHED_PROCESSORS);
         }
 
         /** Called every second. */
@@ -187,8 +195,11 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
             SocketState socketState = super.service(socket);
             if (socketState == SocketState.OPEN) {
                 connection.setState(ClientConnectionActivity.State.IDLE);
-            } else if (socketState == SocketState.LONG) {
-                connectionLimiter.onIncompleteHead(connection, getMaxConnections() - SPARE_CONNECTIONS);
+            }
+            if (socketState == SocketState.LONG) {
+                connection.markUnfinished();
+            } else {
+                connection.markFinished();
             }
             return socketState;
         }

@@ -2,11 +2,11 @@
 package dev.anvil.runtime.http;
 
 import dev.anvil.runtime.http.ClientConnectionActivity.State;
+import dev.anvil.runtime.port.BoundedConnectionSet;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,18 +20,14 @@ import org.jspecify.annotations.Nullable;
  * Clients that send a byte now and then, or that do not read, therefore cannot block the port.
  */
 final class HttpConnectionLimiter {
-    /** At most a quarter of the connections may have an incomplete head, because each occupies a buffer in the heap. */
-    private static final int INCOMPLETE_HEADS_DIVISOR = 4;
-
-    private static final int MAX_INCOMPLETE_HEADS = 256;
     private static final int CONNECTIONS_PER_CANDIDATE = 64;
 
     private static final Set<State> WITHOUT_REQUEST = Set.of(State.NEW, State.READING_HEAD);
 
     private final Map<SocketChannel, ClientConnectionActivity> connections = new ConcurrentHashMap<>();
 
-    /** May also contain connections that have completed their heads since. */
-    private final Set<ClientConnectionActivity> incompleteHeads = new LinkedHashSet<>();
+    /** Connections that hold the buffers of a request while they wait for a client that has shown no right. */
+    private BoundedConnectionSet<ClientConnectionActivity> unfinished = new BoundedConnectionSet<>(0);
 
     /** The longest idle and the oldest new connections, so that a flood needs few searches. Used by the acceptor. */
     private final Deque<ClientConnectionActivity> nextToClose = new ArrayDeque<>();
@@ -71,34 +67,27 @@ final class HttpConnectionLimiter {
     }
 
     ClientConnectionActivity get(SocketChannel socket) {
-        return connections.computeIfAbsent(socket, ClientConnectionActivity::new);
+        return connections.computeIfAbsent(socket, _ -> new ClientConnectionActivity(socket, unfinished));
     }
 
-    /** Called when only a part of a request head has arrived. */
-    synchronized void onIncompleteHead(ClientConnectionActivity connection, int limit) {
-        connection.setState(State.READING_HEAD);
-        incompleteHeads.removeIf(other -> other.state() != State.READING_HEAD || !other.isOpen());
-        incompleteHeads.add(connection);
-        if (incompleteHeads.size() > maxIncompleteHeads(limit)) {
-            incompleteHeads.iterator().next().shutdownInput();
-        }
-    }
-
-    static int maxIncompleteHeads(int limit) {
-        return Math.clamp(limit / INCOMPLETE_HEADS_DIVISOR, 1, MAX_INCOMPLETE_HEADS);
+    /** Must be called before the first connection. */
+    void limitUnfinished(int limit) {
+        unfinished = new BoundedConnectionSet<>(limit);
     }
 
     /** Ends connections without a complete request head after this time. Called every second. */
     void closeExpired(long timeoutNanos) {
-        connections.keySet().removeIf(socket -> !socket.isOpen());
         long now = System.nanoTime();
-        for (ClientConnectionActivity connection : connections.values()) {
-            if (WITHOUT_REQUEST.contains(connection.state())
+        connections.forEach((socket, connection) -> {
+            if (!socket.isOpen()) {
+                connections.remove(socket);
+                connection.markFinished();
+            } else if (WITHOUT_REQUEST.contains(connection.state())
                     && connection.isOpen()
                     && connection.ageNanos(now) > timeoutNanos) {
                 connection.shutdownInput();
             }
-        }
+        });
     }
 
     private @Nullable ClientConnectionActivity oldest(Predicate<ClientConnectionActivity> selected) {

@@ -16,8 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
@@ -28,11 +31,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a Tomcat with few connections. */
 @Timeout(300)
 class EvictingHttp11ProtocolTest {
-    private static final int MAX_CONNECTIONS = EvictingHttp11Protocol.SPARE_CONNECTIONS + 4;
+    private static final int CONNECTIONS = 12;
+    private static final int MAX_CONNECTIONS = EvictingHttp11Protocol.SPARE_CONNECTIONS + CONNECTIONS;
 
     /** More than the buffers of a connection. */
     private static final int LARGE_BYTES = 16 << 20;
@@ -137,6 +143,25 @@ class EvictingHttp11ProtocolTest {
         assertThat(reader(upload).readLine()).startsWith("HTTP/1.1 200");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /small", "GET /small HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\n"})
+    void unfinishedRequestsDisplaceOnlyThoseOfTheirAddress(String unfinished) throws Exception {
+        Socket honest = send("GET /small HTTP/1.1\r\n");
+        Semaphore closed = new Semaphore(0);
+        for (int i = 0; i < CONNECTIONS / 2; i++) {
+            Socket hostile = send(InetAddress.ofLiteral("127.0.0.2"), unfinished);
+            hostile.setSoTimeout(0);
+            var _ = CompletableFuture.runAsync(
+                            new FutureTask<>(hostile.getInputStream()::readAllBytes), Thread::startVirtualThread)
+                    .thenRun(closed::release);
+        }
+
+        // A quarter of the connections may be unfinished, including the honest one.
+        assertThat(closed.tryAcquire(CONNECTIONS / 4 + 1, 50, TimeUnit.SECONDS)).isTrue();
+        honest.getOutputStream().write("Host: localhost\r\n\r\n".getBytes(US_ASCII));
+        assertThat(reader(honest).readLine()).startsWith("HTTP/1.1 200");
+    }
+
     @Test
     void connectionWithManyRequestsAheadIsClosed() throws IOException {
         Socket socket = send(get("/small").repeat(2 * EvictingHttp11Protocol.MAX_REQUESTS_IN_A_ROW));
@@ -168,7 +193,11 @@ class EvictingHttp11ProtocolTest {
     }
 
     private Socket send(String requests) throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), connector.getLocalPort());
+        return send(InetAddress.getLoopbackAddress(), requests);
+    }
+
+    private Socket send(InetAddress from, String requests) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), connector.getLocalPort(), from, 0);
         sockets.add(socket);
         // Less than the time after which Tomcat ends a write.
         socket.setSoTimeout(15_000);
