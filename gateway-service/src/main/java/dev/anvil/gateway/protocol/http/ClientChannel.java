@@ -4,6 +4,7 @@ package dev.anvil.gateway.protocol.http;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.gateway.security.admission.ConnectionCost;
+import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.runtime.http.ClientConnectionActivity;
 import java.io.IOException;
@@ -56,6 +57,7 @@ final class ClientChannel extends NioChannel {
     private final ClientMemory memory;
     private final int weight;
     private final long silenceNanos;
+    private final ReadPermit readPermit = new ReadPermit();
     private final Semaphore ready = new Semaphore(0);
     private final ByteBuffer none = ByteBuffer.allocate(0);
     private ByteBuffer pending = none;
@@ -109,6 +111,10 @@ final class ClientChannel extends NioChannel {
         return begun;
     }
 
+    ReadPermit readPermit() {
+        return readPermit;
+    }
+
     void end() {
         transfer = null;
         inputWait = null;
@@ -134,6 +140,9 @@ final class ClientChannel extends NioChannel {
         // Tomcat has limited the buffer of the request to the size of its own small one.
         target.limit(target.capacity());
         int count = transport.read(target);
+        if (count == 0) {
+            readPermit.release();
+        }
         while (count == 0 && inputWait != null && inputWait.await()) {
             count = transport.read(target);
         }
@@ -249,6 +258,7 @@ final class ClientChannel extends NioChannel {
 
     private long await(Runnable registration, long nanos) throws IOException {
         long start = System.nanoTime();
+        readPermit.release();
         ready.drainPermits();
         registration.run();
         try {

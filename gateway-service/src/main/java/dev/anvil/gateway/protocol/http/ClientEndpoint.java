@@ -21,6 +21,7 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
  * of a request from its first byte on. If these are not free, the request waits in its socket.
  */
 final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
+    private static final Duration MAX_WAIT_FOR_PERMIT = Duration.ofSeconds(1);
     private static final Duration FULL_CHECK = Duration.ofMillis(5);
 
     /** Then one request runs in any case, because the connections in the line may be what fills the memory. */
@@ -80,9 +81,11 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
                     ClientConnectionActivity connection = activityOf(channel);
                     connection.setSocketWrapper((NioSocketWrapper) socket);
                     if (event == SocketEvent.OPEN_READ && channel.chargedBytes() <= idleBytes()) {
+                        channel.readPermit().acquire(MAX_WAIT_FOR_PERMIT);
                         chargeRequest(channel);
                     }
                     super.doRun();
+                    channel.readPermit().release();
                     if (socket.isClosed() || (socket.getCurrentProcessor() == null && !channel.holdsBuffers())) {
                         connection.markFinished();
                         channel.charge(idleBytes());

@@ -70,7 +70,12 @@ final class GatewayServlet extends HttpServlet {
         SlowTransferDetector transfer = channel.begin(
                 admission, TomcatInternalsValve.connection(request), TomcatInternalsValve.headBytes(request));
         HttpRequestState state = new HttpRequestState(
-                ids.next(), client, System.nanoTime(), transfer, () -> ConnectionActivityValve.markAdmitted(request));
+                ids.next(),
+                client,
+                System.nanoTime(),
+                transfer,
+                channel.readPermit(),
+                () -> ConnectionActivityValve.markAdmitted(request));
         setCommonHeaders(response, state);
         try (RequestIdContext.Scope _ = RequestIdContext.enter(state.id())) {
             try {

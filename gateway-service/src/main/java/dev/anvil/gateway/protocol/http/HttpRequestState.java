@@ -10,6 +10,7 @@ import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.security.accesslog.IgnoredHeaders;
 import dev.anvil.gateway.security.accesslog.RecentRequest;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.admission.Suspension;
 import dev.anvil.gateway.security.admission.WatcherLimits;
@@ -34,6 +35,7 @@ final class HttpRequestState implements AutoCloseable {
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
+    private final ReadPermit readPermit;
     private final Runnable onAdmitted;
     private Admission.@Nullable Place place;
     private WatcherLimits.@Nullable Reservation watcher;
@@ -54,7 +56,14 @@ final class HttpRequestState implements AutoCloseable {
     private boolean s3Control;
     private @Nullable Integer loggedStatus;
 
-    HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer, Runnable onAdmitted) {
+    HttpRequestState(
+            String id,
+            String client,
+            long startNanos,
+            SlowTransferDetector transfer,
+            ReadPermit readPermit,
+            Runnable onAdmitted) {
+        this.readPermit = readPermit;
         this.onAdmitted = onAdmitted;
         this.id = id;
         this.client = client;
@@ -96,12 +105,14 @@ final class HttpRequestState implements AutoCloseable {
             case Caller.User user ->
                 hasData ? admission.enterWithData(user.id(), transfer) : admission.enter(user.id(), transfer);
         };
+        place.replace(readPermit);
         onAdmitted.run();
     }
 
     /** Waits for admission as a request that has not shown any right yet. */
     void awaitAdmissionAsUnverified(Admission admission) {
         leave();
+        readPermit.release();
         place = admission.enterUnverified(transfer);
     }
 

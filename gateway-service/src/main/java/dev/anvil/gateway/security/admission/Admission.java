@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -139,6 +140,7 @@ public final class Admission {
         private final Set<Place> places = new HashSet<>();
         private final Deque<Waiter> waiters = new ArrayDeque<>();
         private final Set<Place> parked = new HashSet<>();
+        private final Semaphore readPermits = new Semaphore(ReadPermit.PER_USER, true);
         /** Lets one parked transfer at a time into the line. */
         private final ReentrantLock turnstile = new ReentrantLock(true);
 
@@ -222,6 +224,11 @@ public final class Admission {
                     lock.unlock();
                 }
             }
+        }
+
+        /** Releases the permit with which the request was read, and tells its connection where to get the next. */
+        public void replace(ReadPermit permit) {
+            permit.admitted(client.user, client.readPermits);
         }
 
         /** Returns how long the transfer should wait for its client before it is parked. */

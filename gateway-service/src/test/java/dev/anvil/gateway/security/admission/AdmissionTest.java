@@ -431,6 +431,37 @@ class AdmissionTest {
     }
 
     @Test
+    void aLongLineDelaysTheReadingOnlyOnConnectionsOfItsUser() throws InterruptedException {
+        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
+        Admission.Place own = enter(admission, USER, 1);
+        Admission.Place other = enter(admission, OTHER, 1);
+        List<ReadPermit> line = Stream.generate(() -> connectionOf(own))
+                .limit(ReadPermit.PER_USER)
+                .toList();
+        line.forEach(permit -> permit.acquire(LONG));
+        ReadPermit timedOut = connectionOf(own);
+        timedOut.acquire(Duration.ZERO);
+        timedOut.release();
+
+        Thread next = reading(connectionOf(own));
+        assertThat(reading(connectionOf(other)).join(LONG)).isTrue();
+        assertThat(reading(connectionOf(other, own, own)).join(LONG)).isTrue();
+        assertThat(next.join(SHORT)).isFalse();
+        own.replace(line.getFirst());
+        assertThat(next.join(LONG)).isTrue();
+    }
+
+    private static ReadPermit connectionOf(Admission.Place... requests) {
+        ReadPermit permit = new ReadPermit();
+        Stream.of(requests).forEach(place -> place.replace(permit));
+        return permit;
+    }
+
+    private static Thread reading(ReadPermit permit) {
+        return Thread.startVirtualThread(() -> permit.acquire(Duration.ofHours(1)));
+    }
+
+    @Test
     void aCrowdDoesNotEndThePausedTransfersOfOthers() {
         Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
         List<Upload> paused = List.of(upload(admission, OTHER), new Upload(admission::enterAnonymously));
