@@ -8,7 +8,7 @@ import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardInspector;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
-import dev.anvil.gc.blob.RangeComparer;
+import dev.anvil.gc.sweep.RangeComparer;
 import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;

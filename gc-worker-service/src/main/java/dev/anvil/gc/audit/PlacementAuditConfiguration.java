@@ -3,7 +3,7 @@ package dev.anvil.gc.audit;
 import dev.anvil.blob.ShardInspector;
 import dev.anvil.gc.blob.DecommissionedDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
-import dev.anvil.gc.blob.RangeComparer;
+import dev.anvil.gc.sweep.RangeComparer;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.MembershipLink;

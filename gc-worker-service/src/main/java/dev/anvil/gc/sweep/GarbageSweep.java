@@ -6,7 +6,6 @@ import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.gc.blob.BlobCatalogue;
-import dev.anvil.gc.blob.RangeComparer;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.metadata.v1.AdvanceSweepRequest;
 import dev.anvil.metadata.v1.AdvanceSweepResponse;

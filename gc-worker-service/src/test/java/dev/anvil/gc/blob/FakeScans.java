@@ -6,6 +6,7 @@ import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardInspector;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.gc.sweep.RangeComparer;
 import dev.anvil.metadata.v1.AdvanceSweepRequest;
 import dev.anvil.metadata.v1.AdvanceSweepResponse;
 import dev.anvil.metadata.v1.ScanCatalogueGrpc;

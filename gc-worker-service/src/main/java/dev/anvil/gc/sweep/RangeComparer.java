@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.anvil.gc.blob;
+package dev.anvil.gc.sweep;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
