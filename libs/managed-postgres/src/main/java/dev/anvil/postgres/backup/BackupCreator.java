@@ -109,7 +109,7 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
         }
         progress.accept("copying the files of the catalogue");
         try {
-            return scratch.startCopy(included.get(), manifest.databaseBytes());
+            return scratch.startCopy(included.get(), manifest.databaseBytes(), progress);
         } catch (IOException | SQLException | InvalidSettingException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** A server whose data is deleted when it is closed. A backup is read from one, and then tested in another. */
 final class ScratchPostgres implements AutoCloseable {
@@ -47,14 +48,14 @@ final class ScratchPostgres implements AutoCloseable {
     }
 
     /** Starts a copy of the files of a running server. Unlike a snapshot, it does not hold back vacuum there. */
-    DatabaseUrls startCopy(LocalServer primary, long databaseBytes)
+    DatabaseUrls startCopy(LocalServer primary, long databaseBytes, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         requireSpace(databaseBytes);
         PostgresFolder copy = new PostgresFolder(folder.postgres());
         try (PostgresSession session = PostgresSession.open(primary.urls().global())) {
             // The copy needs the log since its beginning. This slot ends with its session.
             session.execute("select pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
-            Standby.copy(primary, PostgresTools.of(copy, System.getenv()), () -> {}, FILES_OF_COPY, _ -> {});
+            Standby.copy(primary, PostgresTools.of(copy, System.getenv()), () -> {}, FILES_OF_COPY, progress);
         }
         Files.deleteIfExists(copy.memberMark());
         return server.start(primary.password());

@@ -62,7 +62,8 @@ public final class BaseBackup extends InputStream {
     /** Copies the running server into a new folder, with the log that makes the copy consistent. */
     static void copy(LocalServer server, Path target, Consumer<String> progress) throws IOException, SQLException {
         try (ControlSession session = new ControlSession(server)) {
-            CopyPacer pacer = new CopyPacer(session.databaseBytes(), session::transactions, progress);
+            CopyPacer pacer = new CopyPacer(
+                    session.databaseBytes(), session.keptLogBytes(), session::flushed, session::transactions, progress);
             long began = System.nanoTime();
             run(
                     server,

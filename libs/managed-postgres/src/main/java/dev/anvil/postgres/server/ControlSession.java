@@ -62,6 +62,14 @@ public final class ControlSession implements AutoCloseable {
                 .single();
     }
 
+    /** Returns how much log the primary keeps for a slot at most. */
+    long keptLogBytes() {
+        long bytes = jdbc.sql("select pg_size_bytes(current_setting('max_slot_wal_keep_size'))")
+                .query(Long.class)
+                .single();
+        return bytes < 0 ? Long.MAX_VALUE : bytes;
+    }
+
     /** Returns the standbys for which the primary has kept its log. */
     public Set<String> slots() {
         return jdbc.sql("select slot_name from pg_replication_slots where wal_status <> 'lost'")

@@ -23,6 +23,8 @@ final class CopyPacer {
     private static final long BUSY_TRANSACTIONS_PER_SECOND = 50;
 
     private final long totalBytes;
+    private final long lastPacedPosition;
+    private final LongSupplier logPosition;
     private final LongSupplier transactions;
     private final Consumer<String> progress;
     private Duration burstEnd = BURST;
@@ -31,8 +33,16 @@ final class CopyPacer {
     private long counted;
 
     /** @param transactions counts those of the primary */
-    CopyPacer(long totalBytes, LongSupplier transactions, Consumer<String> progress) {
+    CopyPacer(
+            long totalBytes,
+            long keptLogBytes,
+            LongSupplier logPosition,
+            LongSupplier transactions,
+            Consumer<String> progress) {
         this.totalBytes = totalBytes;
+        // A copy includes the log since its beginning, and fails if the primary or its own disk has no room for that.
+        this.lastPacedPosition = logPosition.getAsLong() + Math.min(totalBytes, keptLogBytes) / 4;
+        this.logPosition = logPosition;
         this.transactions = transactions;
         this.progress = progress;
         this.counted = transactions.getAsLong();
@@ -48,7 +58,8 @@ final class CopyPacer {
         boolean busy = (count - counted) * 1000 / elapsed.minus(countedAt).toMillis() >= BUSY_TRANSACTIONS_PER_SECOND;
         counted = count;
         countedAt = elapsed;
-        Duration pause = busy && bytes > UNPACED_BYTES ? PAUSE : Duration.ZERO;
+        boolean pauses = busy && bytes > UNPACED_BYTES && logPosition.getAsLong() < lastPacedPosition;
+        Duration pause = pauses ? PAUSE : Duration.ZERO;
         burstEnd = elapsed.plus(pause).plus(BURST);
         if (elapsed.compareTo(nextReport) >= 0) {
             nextReport = elapsed.plus(REPORT_INTERVAL);

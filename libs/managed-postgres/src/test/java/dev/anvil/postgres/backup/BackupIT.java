@@ -176,10 +176,11 @@ class BackupIT {
     @Test
     void primaryHasNoSnapshotWhileTheFileIsWritten() throws Exception {
         HangingPlace place = new HangingPlace("/slow", new Semaphore(0));
+        List<String> steps = new ArrayList<>();
         try (BackupRows rows = BackupRows.open(source);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<?> backup = threads.submit(
-                    () -> BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, _ -> {}));
+                    () -> BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, steps::add));
             try {
                 await().atMost(Duration.ofMinutes(5)).until(place.answers()::hasQueuedThreads);
                 await().atMost(Duration.ofMinutes(2))
@@ -192,6 +193,7 @@ class BackupIT {
             }
             assertThatThrownBy(backup::get).as("the place has no file").isInstanceOf(ExecutionException.class);
         }
+        assertThat(steps).anyMatch(step -> step.endsWith("B to copy"));
         assertThat(new DataFolder(new DataFolder(folder).backupTest()).postgres())
                 .doesNotExist();
     }
