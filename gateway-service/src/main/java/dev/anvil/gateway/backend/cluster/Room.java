@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -75,11 +76,20 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
 
     /** @param slow the drives that writes avoid, which may cost space */
     static Room forLargeObjects(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow) {
-        return fill(placement, new HashMap<>(free), view -> sample(view, DRAWS, slow, UnaryOperator.identity()));
+        return exact(placement, free, slow, UnaryOperator.identity());
     }
 
     static Room forSmallObjects(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow) {
-        return fill(placement, new HashMap<>(free), view -> sample(view, DRAWS, slow, WritePlan::asCopies));
+        return exact(placement, free, slow, WritePlan::asCopies);
+    }
+
+    /** Takes tenths of a second, for which a virtual thread would keep all other requests from its processor. */
+    private static Room exact(
+            PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
+        return CompletableFuture.supplyAsync(
+                        () -> fill(placement, new HashMap<>(free), view -> sample(view, DRAWS, slow, layout)),
+                        Thread.ofPlatform().daemon().name("room")::start)
+                .join();
     }
 
     private static Room fill(

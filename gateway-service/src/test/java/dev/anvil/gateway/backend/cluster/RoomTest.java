@@ -3,6 +3,7 @@ package dev.anvil.gateway.backend.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.sun.management.ThreadMXBean;
 import dev.anvil.blob.WritePlan;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
@@ -10,6 +11,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.placement.DriveState;
 import dev.anvil.placement.PlacementDrive;
 import dev.anvil.placement.PlacementView;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -66,6 +69,25 @@ class RoomTest {
         assertThat(Room.estimate(view, free))
                 .isCloseTo(Room.forLargeObjects(view, free, Set.of()).objectBytes(), withinPercentage(10));
         assertThat(promised).isCloseTo(fill(view, free, slow), withinPercentage(3));
+    }
+
+    @Test
+    void theExactRoomIsNotComputedOnTheThreadOfTheRequest() {
+        List<PlacementDrive> drives = new ArrayList<>();
+        Map<DriveId, Long> free = new HashMap<>();
+        for (int i = 0; i < 36; i++) {
+            DriveId id = new DriveId(new UUID(2, i));
+            drives.add(new PlacementDrive(id, new NodeId(new UUID(1, i % 3)), "", 1, DriveState.UP));
+            free.put(id, 10_000L * (i + 1));
+        }
+        PlacementView view = new PlacementView(drives);
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        var _ = Room.forLargeObjects(view, free, Set.of());
+        var _ = Room.forSmallObjects(view, free, Set.of());
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10 << 20);
     }
 
     private static long fill(PlacementView all, Map<DriveId, Long> free, Set<DriveId> slow) {
