@@ -143,11 +143,14 @@ public final class ControlSession implements AutoCloseable {
                 .single();
     }
 
-    /** Counts the reads and writes of the catalogue. */
+    /** Counts the reads and writes to which a copy yields: none while commits lack a standby, as it may become one. */
     long transactions() {
-        return jdbc.sql("select sum(xact_commit)::bigint from pg_stat_database where datname <> 'postgres'")
-                .query(Long.class)
-                .single();
+        return jdbc.sql("""
+                select coalesce(sum(xact_commit), 0)::bigint from pg_stat_database
+                where datname <> 'postgres' and not exists (
+                    select from pg_stat_activity
+                    where wait_event = 'SyncRep' and query_start < now() - interval '1 second')
+                """).query(Long.class).single();
     }
 
     public String synchronousNames() {

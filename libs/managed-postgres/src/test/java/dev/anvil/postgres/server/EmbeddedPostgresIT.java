@@ -2,6 +2,7 @@ package dev.anvil.postgres.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.testkit.Level;
@@ -18,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +100,25 @@ class EmbeddedPostgresIT {
             assertThat(ask(url, "select it from kept")).isEqualTo("yes");
         }
         assertThat(root.resolve("postgres/data/postmaster.pid")).doesNotExist();
+    }
+
+    @Test
+    void aCopyDoesNotYieldToReadsWhileCommitsLackAStandby() throws Exception {
+        try (EmbeddedPostgres server = EmbeddedPostgres.start(
+                        root, PASSWORD, System.getenv(), _ -> {}, new StandbySettings("absent", "", false, false));
+                ControlSession control = new ControlSession(new LocalServer(server.port(), PASSWORD))) {
+            String url = server.urls().global();
+            run(url, "select");
+            await().atMost(1, TimeUnit.MINUTES).until(() -> control.transactions() > 0);
+
+            control.checkpoint();
+            var commit = new FutureTask<>(() -> ask(url, "select pg_logical_emit_message(true, '', ''::text)"));
+            Thread.startVirtualThread(commit);
+            await().atMost(30, TimeUnit.SECONDS).until(() -> control.transactions() == 0);
+
+            server.configure(StandbySettings.NONE);
+            assertThat(commit.get()).isNotEmpty();
+        }
     }
 
     private static String url(EmbeddedPostgres server, String password) {
