@@ -97,9 +97,10 @@ public final class GarbageSweep {
             this.lease = lease;
             AdvanceSweepResponse saved = advance(AdvanceSweepRequest.newBuilder());
             this.progress = saved.getProgress().toBuilder();
-            if (saved.getProgress().equals(SweepProgress.getDefaultInstance())) {
+            if (saved.getAbandoned() > progress.getAbandoned()) {
                 // An abandoned shard has left the catalogue, but neither its drive nor a stored summary.
-                progress.setAbandoned(saved.getAbandoned()).setThorough(saved.getAbandoned() > 0);
+                // An interrupted sweep begins again, or it would take the new ones for rows that were lost.
+                progress.clear().setAbandoned(saved.getAbandoned()).setThorough(true);
             }
         }
 

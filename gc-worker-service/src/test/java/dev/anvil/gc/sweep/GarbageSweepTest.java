@@ -107,6 +107,16 @@ class GarbageSweepTest {
     }
 
     @Test
+    void expectsTheShardsThatRepairsHaveAbandonedDuringAnInterruption() throws InterruptedException {
+        referred(500);
+        assertThatThrownBy(() -> sweep.sweep(drive, scans.sweeps::isEmpty)).isInstanceOf(LeaseLostException.class);
+        catalogue.blobs.clear();
+        scans.abandonedShards = 500;
+
+        assertThat(sweep.sweep(drive, () -> true)).isEqualTo(500);
+    }
+
+    @Test
     void stopsIfRepairsDoNotExplainTheGarbage() {
         orphans(54);
         scans.abandonedShards = 50;
