@@ -24,6 +24,7 @@ import java.util.function.LongFunction;
 import javax.net.SocketFactory;
 import org.postgresql.PGProperty;
 import org.postgresql.util.ServerErrorMessage;
+import org.springframework.dao.DataAccessException;
 
 /**
  * The command {@code BASE_BACKUP} of PostgreSQL's
@@ -70,6 +71,8 @@ public final class BaseBackup extends InputStream {
                     "CHECKPOINT 'fast', WAL true",
                     bytes -> pacer.pauseAfter(bytes, Duration.ofNanos(System.nanoTime() - began)),
                     archive -> PostgresBinaries.unpackTar(archive, target));
+        } catch (DataAccessException e) {
+            throw new SQLException("the server does not report its state during the copy", e);
         }
     }
 
