@@ -3,6 +3,7 @@ package dev.anvil.hostile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.api.v1.GetObjectRequest;
@@ -20,6 +21,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +47,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -190,6 +193,29 @@ class CrowdsIT {
         });
         awaitArrival(connected);
         disperse();
+    }
+
+    @Test
+    void aSecondRequestThatTricklesInIsEnded() throws Exception {
+        URI server = user.endpoint();
+        try (Socket wire = new Socket(server.getHost(), server.getPort())) {
+            Socket client = sockets instanceof SSLSocketFactory tls
+                    ? tls.createSocket(wire, server.getHost(), server.getPort(), false)
+                    : wire;
+            client.getOutputStream().write(anonymous("/ready").getBytes(UTF_8));
+            assertThat(client.getInputStream().readNBytes(OK.length()))
+                    .asString()
+                    .isEqualTo(OK);
+
+            byte[] headerOfLongRecord = {23, 3, 3, 16, 0};
+            wire.getOutputStream().write(scheme.equals("https") ? headerOfLongRecord : "GET /".getBytes(UTF_8));
+
+            // A head may take a minute.
+            await().atMost(Duration.ofSeconds(80))
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThatIOException()
+                            .isThrownBy(() -> wire.getOutputStream().write('a')));
+        }
     }
 
     /** A head with a session token needs several packets. */

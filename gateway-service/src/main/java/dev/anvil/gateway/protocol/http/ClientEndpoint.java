@@ -81,7 +81,11 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
                     ClientConnectionActivity connection = activityOf(channel);
                     connection.setSocketWrapper((NioSocketWrapper) socket);
                     if (event == SocketEvent.OPEN_READ && channel.chargedBytes() <= idleBytes()) {
-                        channel.readPermit().acquire(MAX_WAIT_FOR_PERMIT);
+                        connection.markReadable();
+                        // New connections may be waiting for the end of this one.
+                        if (connection.isOpen()) {
+                            channel.readPermit().acquire(MAX_WAIT_FOR_PERMIT);
+                        }
                         chargeRequest(channel);
                     }
                     super.doRun();

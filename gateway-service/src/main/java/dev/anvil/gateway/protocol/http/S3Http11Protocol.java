@@ -5,6 +5,7 @@ import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import org.apache.coyote.ErrorState;
 import org.apache.coyote.Processor;
+import org.apache.tomcat.util.net.SocketWrapperBase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,11 @@ public final class S3Http11Protocol extends EvictingHttp11Protocol {
         return new FairProcessor() {
             {
                 S3HttpOutputBuffer.install(this, response);
+            }
+
+            @Override
+            protected boolean hasPartialRecord(SocketWrapperBase<?> socket) {
+                return socket.getSocket() instanceof ClientChannel channel && channel.holdsBuffers();
             }
 
             /** Ignores unknown expectations. Tomcat uses the status 417 for nothing else. */

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -257,7 +258,7 @@ public final class Admission {
             try {
                 // Queued requests leave within seconds.
                 boolean fits = hasRoom(memory.roomBytes() + queuedBytes, 1);
-                if (!fits && !evictParked(client) && !client.parked.isEmpty()) {
+                if (!fits && !makeRoom(1) && !client.parked.isEmpty()) {
                     throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
                 }
             } finally {
@@ -275,7 +276,7 @@ public final class Admission {
             try {
                 if (!hasRoom(memory.roomBytes() - bytes, 2)) {
                     // Short downloads do not ask for room, so stalled ones could otherwise keep it for a day.
-                    var _ = evictParked(client);
+                    var _ = makeRoom(2);
                     return false;
                 }
                 heldBytes = bytes;
@@ -291,9 +292,21 @@ public final class Admission {
 
         /** Parked transfers share these bytes, and a third of the connections of each port. */
         private boolean hasRoom(long roomBytes, int tolerance) {
+            return isFair(client, client.parkedBytes / tolerance, roomBytes) && portHasRoom(tolerance);
+        }
+
+        private boolean portHasRoom(int tolerance) {
             int port = transfer.cost().port();
-            return isFair(client, client.parkedBytes / tolerance, roomBytes)
-                    && isFair(client, client.parkedWeight[port] / tolerance, maxConnections / 3 - parkedWeight[port]);
+            return isFair(client, client.parkedWeight[port] / tolerance, maxConnections / 3 - parkedWeight[port]);
+        }
+
+        /** A transfer on the other port would free only memory. */
+        private boolean makeRoom(int tolerance) {
+            boolean anyPort = portHasRoom(tolerance);
+            return evictParked(
+                    client,
+                    other -> anyPort
+                            || other.transfer.cost().port() == transfer.cost().port());
         }
 
         /**
@@ -636,14 +649,14 @@ public final class Admission {
         boolean atOwnLimit = waitingClient.held >= limitOf(waitingClient);
         Optional<SlowTransferDetector> slowest = Optional.empty();
         if (!atOwnLimit || waitingClient == unverified) {
-            slowest = slowest(unverified.places, AbortThreshold.UNVERIFIED);
+            slowest = slowest(unverified.places.stream(), AbortThreshold.UNVERIFIED);
         }
         if (slowest.isEmpty() && (!atOwnLimit || waitingClient == anonymous)) {
-            slowest = slowest(anonymous.places, AbortThreshold.ANONYMOUS);
+            slowest = slowest(anonymous.places.stream(), AbortThreshold.ANONYMOUS);
         }
         if (slowest.isEmpty() && waitingClient.user != null) {
             slowest = users.values().stream()
-                    .flatMap(client -> slowest(client.places, AbortThreshold.SIGNED).stream())
+                    .flatMap(client -> slowest(client.places.stream(), AbortThreshold.SIGNED).stream())
                     .min(SlowTransferDetector.SLOWEST_FIRST);
         }
         slowest.ifPresent(SlowTransferDetector::evict);
@@ -654,14 +667,14 @@ public final class Admission {
      * Ends the parked transfer that has paused for longest, if there is one. A crowd cannot end the transfers of a user
      * that holds less, and anonymous requests end no signed ones.
      */
-    private boolean evictParked(Client newcomer) {
+    private boolean evictParked(Client newcomer, Predicate<Place> helps) {
         if (System.nanoTime() - newcomer.nextSearchNanos < 0) {
             return false;
         }
         Optional<SlowTransferDetector> slowest = Stream.concat(Stream.of(anonymous), users.values().stream())
                 .filter(client ->
                         client == newcomer || (newcomer.user != null && client.parkedBytes > newcomer.parkedBytes))
-                .flatMap(client -> slowest(client.parked, AbortThreshold.PARKED).stream())
+                .flatMap(client -> slowest(client.parked.stream().filter(helps), AbortThreshold.PARKED).stream())
                 .min(SlowTransferDetector.SLOWEST_FIRST);
         slowest.ifPresentOrElse(
                 SlowTransferDetector::evict,
@@ -669,9 +682,8 @@ public final class Admission {
         return slowest.isPresent();
     }
 
-    private static Optional<SlowTransferDetector> slowest(Set<Place> places, AbortThreshold threshold) {
-        return places.stream()
-                .map(place -> place.transfer)
+    private static Optional<SlowTransferDetector> slowest(Stream<Place> places, AbortThreshold threshold) {
+        return places.map(place -> place.transfer)
                 .filter(transfer -> !transfer.isEvicted() && transfer.isBelow(threshold))
                 .min(SlowTransferDetector.SLOWEST_FIRST);
     }

@@ -462,6 +462,16 @@ class AdmissionTest {
     }
 
     @Test
+    void aFullPortDoesNotEndThePausedTransfersOfTheOther() {
+        Admission admission = new Admission(withPlaces(4), 3, SHORT, MinRate.NONE);
+        Upload paused = new Upload(admission::enterAnonymously, 1);
+        assertThat(paused.receives(0, 600).place.park(0)).isTrue();
+
+        assertThat(parkAll(admission::enterAnonymously, 2)).isOne();
+        assertThat(paused.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
     void aCrowdDoesNotEndThePausedTransfersOfOthers() {
         Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
         List<Upload> paused = List.of(upload(admission, OTHER), new Upload(admission::enterAnonymously));

@@ -50,6 +50,13 @@ public final class ClientConnectionActivity {
         }
     }
 
+    /** A request that waits in its socket must not be closed as an idle connection. */
+    public void markReadable() {
+        if (state == State.IDLE) {
+            setState(State.READING_HEAD);
+        }
+    }
+
     public void markFinished() {
         if (unfinished) {
             unfinished = false;

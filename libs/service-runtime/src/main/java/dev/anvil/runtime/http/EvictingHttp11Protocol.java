@@ -193,15 +193,21 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
             pipelinedRequests = 0;
             connection.setState(ClientConnectionActivity.State.READING_HEAD);
             SocketState socketState = super.service(socket);
-            if (socketState == SocketState.OPEN) {
+            boolean partial = socketState == SocketState.OPEN && hasPartialRecord(socket);
+            if (socketState == SocketState.OPEN && !partial) {
                 connection.setState(ClientConnectionActivity.State.IDLE);
             }
-            if (socketState == SocketState.LONG) {
+            if (socketState == SocketState.LONG || partial) {
                 connection.markUnfinished();
             } else {
                 connection.markFinished();
             }
             return socketState;
+        }
+
+        /** Tomcat takes a connection for idle until the first TLS record of a request is complete. */
+        protected boolean hasPartialRecord(SocketWrapperBase<?> socket) {
+            return false;
         }
     }
 }
