@@ -789,6 +789,10 @@ create table census_range (
     group_keys integer[] not null default '{}',
     group_blobs bigint[] not null default '{}',
     group_bytes bigint[] not null default '{}',
+    -- The shards on each drive, and their size.
+    drive_ids uuid[] not null default '{}',
+    drive_shards bigint[] not null default '{}',
+    drive_bytes bigint[] not null default '{}',
     degraded boolean not null default false,
     -- Drives that were not readable, although these blobs have shards on them.
     needed_drives uuid[] not null default '{}',
