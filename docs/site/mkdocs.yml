@@ -1,4 +1,4 @@
-# prepare.py completes this file with the addresses of the site and the repository, and expands the navigation.
+# The configuration of Zensical. prepare.py adds the addresses of the site and the repository, and expands the navigation.
 site_name: Anvil
 site_description: S3-compatible object storage that you run yourself, from a laptop to a cluster.
 copyright: Anvil is open source under the Apache License 2.0.
@@ -46,14 +46,8 @@ nav:
       - development/*.md
       - repository/github/SECURITY.md
 
-validation:
-  omitted_files: warn
-  absolute_links: warn
-  unrecognized_links: warn
-  anchors: warn
-
 theme:
-  name: material
+  variant: classic
   logo: assets/favicon.svg
   favicon: assets/favicon.svg
   font: false
@@ -73,7 +67,6 @@ theme:
     - navigation.footer
     - navigation.tabs
     - navigation.tabs.sticky
-    - search.suggest
     - toc.follow
 extra_css: [assets/site.css]
 

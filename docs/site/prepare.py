@@ -1,4 +1,4 @@
-"""Usage: prepare.py FOLDER. Converts the documents, which are written for GitHub, into a project for MkDocs (ADR 62)."""
+"""Usage: prepare.py FOLDER. Converts the documents, which are written for GitHub, into a project for Zensical (ADR 62)."""
 
 import json
 import os
@@ -24,6 +24,7 @@ ASSETS = [
 ]
 IMAGES = {".png", ".svg", ".gif", ".jpg"}
 CODE_OR_LINK = re.compile(r"(`+).+?\1|(?<=\]\()(?!\w+:)(?P<path>[^)#\s]+)", re.DOTALL)
+GENERATED = re.compile(r"<!-- generated: (\S+) -->")
 LIST_ITEM = re.compile(r" *([-*]|\d+\.) +")
 
 
@@ -66,14 +67,10 @@ def convert_dialect(text):
 
 
 def front_matter(path):
-    """Search results should begin with the guides, and not with the many headings of references and decisions."""
     if path == DOCS / "README.md":
         return {"hide": ["navigation", "toc", "footer"]}
-    if path.suffix != ".md":
-        return {"search": {"exclude": True}}
-    if path.parent.name in ("tutorial", "operations", "applications") or path.name in ("commands.md", "metrics.md"):
-        return {"search": {"boost": 1}}
-    return {"search": {"boost": 0.2}}
+    # The search cannot rank a page lower, and the many headings of the API references would displace the guides.
+    return {"search": {"exclude": path.suffix != ".md" or bool(GENERATED.search(path.read_text()))}}
 
 
 class Site:
@@ -91,7 +88,7 @@ class Site:
             place /= "README.md"
         elif path.suffix not in IMAGES | {".md"}:
             place = place.with_name(place.name.replace(".", "-") + ".md")
-        # MkDocs leaves hidden folders out.
+        # Zensical leaves hidden folders out.
         place = self.folder.joinpath(*(part.lstrip(".") for part in place.relative_to(self.folder).parts))
         if path not in self.added:
             self.added.add(path)
@@ -108,7 +105,7 @@ class Site:
             return f"# {path.name}\n\nThe folder `{path.relative_to(ROOT)}` of the repository contains:\n\n{names}"
         if path.suffix != ".md":
             return f'# {path.name}\n\n````{path.suffix[1:] or "text"} title="{path.relative_to(ROOT)}"\n{path.read_text()}\n````\n'
-        text, *generated = re.split(r"<!-- generated: (\S+) -->", path.read_text())
+        text, *generated = GENERATED.split(path.read_text())
         text = CODE_OR_LINK.sub(lambda found: self.link(path, place, found["path"]) if found["path"] else found[0], text)
         return convert_dialect(text) + (self.api.reference(generated[0]) if generated else "")
 
@@ -143,7 +140,19 @@ class Site:
             pages = sorted(str(page.relative_to(self.folder)) for page in self.folder.glob(entry))
             return [page for page in pages if f'"{page}"' not in listed] if "*" in entry else [entry]
 
-        return flat_map(entries, expand_pattern)
+        entries = flat_map(entries, expand_pattern)
+        self.check_navigation(entries)
+        # With the setting repo_url instead, every visitor's browser would ask GitHub for the number of stars.
+        return entries + ([{"GitHub": self.repository}] if self.repository else [])
+
+    def check_navigation(self, entries):
+        """Zensical checks the links in pages, but not the navigation."""
+        listed = set(re.findall(r'"([^"]+\.md)"', json.dumps(entries)))
+        pages = {str(page.relative_to(DOCS)) for page in DOCS.rglob("*.md")}
+        problems = [f"the navigation lacks {page}" for page in pages - listed]
+        problems += [f"the page {page} does not exist" for page in listed if not (self.folder / page).exists()]
+        if problems:
+            sys.exit("\n".join(f"docs/site/mkdocs.yml: {problem}" for problem in sorted(problems)))
 
 
 def flat_map(entries, expand):
@@ -171,8 +180,6 @@ def main(project):
     config = {
         "INHERIT": str(HERE / "mkdocs.yml"),
         "nav": site.navigation(yaml.load((HERE / "mkdocs.yml").read_text(), yaml.BaseLoader)["nav"]),
-        "not_in_nav": "\n".join(["/repository/", *(f"/{site.add(path).relative_to(site.folder)}" for path in site.added if path.suffix != ".md")]),
-        "repo_url": site.repository,
         "site_url": os.environ.get("SITE_URL"),
     }
     (project / "mkdocs.yml").write_text(yaml.dump(config))
