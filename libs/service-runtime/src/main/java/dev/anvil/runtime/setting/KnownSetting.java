@@ -235,7 +235,7 @@ public enum KnownSetting {
 
     ANVIL_MAX_REQUESTS(LIMITS, "G U", LOCAL, "`0`", """
             Concurrent requests, S3 and gRPC together. `0`: as many as the heap allows, at least 16 ([The
-            JVM](#the-jvm)). An upload by gRPC counts as two. Further requests wait for up to ten seconds, then
+            JVM](#the-jvm)). An upload by gRPC counts as three. Further requests wait for up to ten seconds, then
             get `SlowDown`"""),
     ANVIL_USER_REQUESTS_PER_SECOND(LIMITS, "G U", SHARED, "`0`", """
             Requests per second of one user, at each gateway. `0`: no limit"""),
