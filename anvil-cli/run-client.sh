@@ -10,7 +10,7 @@ program_for() {
     esac
     case "$* " in
         "up "* | "join "* | "server "* | "--init-cluster "* | "config "* | "backup "* | "recover "* | "rotate "*) echo server ;;
-        "bootstrap "* | "admin bootstrap "* | "admin node invite "* | "admin nodes invite "* | "admin database"*) echo server ;;
+        "admin bootstrap "* | "admin nodes invite "* | "admin database "*) echo server ;;
         *) echo client ;;
     esac
 }

@@ -84,34 +84,21 @@ asks_for_help() {
 
 # show_help PROGRAM ARGUMENT...: never builds. The programs of an earlier build describe themselves.
 show_help() {
-    if [ "$1" = server ] && [ -e "$app/standalone.jar" ] && find_jdk; then
+    local overview=$root/anvil-cli/src/main/resources/dev/anvil/cli/help.txt
+    if [ $# -eq 2 ]; then
+        cat "$overview"
+        echo "In this repository, there are also: test, docs, bench, package."
+    elif [ "$1" = server ] && [ -e "$app/standalone.jar" ] && find_jdk; then
         exec "$jdk/bin/java" "${server_options[@]}" -jar "$app/standalone.jar" "${@:2}"
     elif [ "$1" = client ] && [ -e "$client_jar" ] && find_jdk; then
         start_client "${@:2}"
+    else
+        cat "$overview"
+        echo "That needs a build. Until then, see $root/docs/reference/commands.md."
     fi
-    cat <<END
-Usage: $ANVIL_COMMAND COMMAND
-Anvil is an S3-compatible object store. The first command builds it, which takes a few minutes.
-It downloads a JDK 25 and Maven into $tools if they are missing.
-
-  up         Start all services on this machine, with the data in ./anvil-data.
-             With --ephemeral, start a store for tests, which keeps nothing.
-  join       Join the cluster of another machine.
-  config     Show, check and change the settings of this node.
-  backup     Create, list and restore backups of the catalogue.
-  recover    Rebuild a lost data folder from its drives.
-  rotate     Replace a secret on all nodes.
-  test       Build and run the tests. With --help it describes their levels.
-  docs       Build the documentation site. With serve, it also serves it.
-  package    Build the files of a release.
-  ls, find, du, cp, mv, sync, rm, share, mb, rb, bucket watch,
-  undo, undelete, restore, snapshot, branch, merge, user, status, admin
-             Use and manage a running instance.
-
-After the build, --help describes each command and its options. Until then, see
-  $root/docs/operations/one-process.md    the options of up
-  $root/docs/operations/scaling.md        join
-  $root/docs/operations/command-line.md   the other commands
-END
+    if [ ! -e "$client_jar" ]; then
+        echo "The first command builds Anvil, which takes a few minutes."
+        echo "It downloads a JDK 25 and Maven into $tools if they are missing."
+    fi
     exit
 }

@@ -6,7 +6,7 @@ tar -xzf /release/anvil-*-linux-*.tar.gz
 cd anvil-*/
 ANVIL_HISTORY_RETENTION=72h ./anvil up --detach
 ./anvil mb photos --data anvil-data
-./anvil object put VERSION photos/version --data anvil-data
+./anvil cp VERSION s3://photos/version --data anvil-data
 curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in
 END
 su - stranger -c 'sh -eux first'
@@ -25,7 +25,7 @@ grep -q services.aot "/proc/$(cat anvil-data/anvil.pid)/maps"
 grep -q app/native/librocksdbjni "/proc/$(cat anvil-data/anvil.pid)/maps"
 # RocksDB is included once, and only for this platform.
 [ "$(cat app/native/librocksdbjni-* app/lib/rocksdbjni-* | gzip | wc -c)" -lt 10000000 ]
-./anvil object get photos/version - --data anvil-data | cmp - VERSION
+./anvil cp s3://photos/version - --data anvil-data | cmp - VERSION
 ./anvil status --data anvil-data
 ./anvil down --data anvil-data
 END

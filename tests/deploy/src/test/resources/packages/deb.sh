@@ -5,7 +5,7 @@ dpkg -i /release/anvil_*.deb
 systemctl enable --now anvil
 timeout 300 sh -c 'until [ -e /var/lib/anvil/anvil.env ]; do sleep 0.2; done'
 anvil mb photos --data /var/lib/anvil
-anvil object put /opt/anvil/VERSION photos/version --data /var/lib/anvil
+anvil cp /opt/anvil/VERSION s3://photos/version --data /var/lib/anvil
 [ "$(stat -c %U /var/lib/anvil/anvil.env)" = anvil ]
 [ -n "$(anvil admin nodes invite --data /var/lib/anvil 2>&1 | grep 'sudo -u anvil')" ]
 
@@ -17,7 +17,7 @@ dpkg -i /release/anvil_*.deb
 [ "$(systemctl show -p MainPID anvil)" != "$process" ]
 timeout 300 sh -c 'until curl -fsS http://127.0.0.1:9999/sign-in; do sleep 1; done' >/dev/null 2>&1
 anvil config show --data /var/lib/anvil | grep 'HTTP_BIND_ADDR  *0.0.0.0:9000  *settings.env'
-anvil object get photos/version - --data /var/lib/anvil | cmp - /opt/anvil/VERSION
+anvil cp s3://photos/version - --data /var/lib/anvil | cmp - /opt/anvil/VERSION
 
 dpkg -r anvil-object-store
 [ "$(systemctl is-active anvil)" = inactive ]

@@ -5,7 +5,7 @@ first() { runuser -l first -c "ANVIL_TRAINING_RUN=false anvil $*"; }
 first up --detach --network 192.0.2.1 --api 0.0.0.0:7051 --s3 0.0.0.0:7000 --management 127.0.0.1:7052 --console off \
     --cluster /ip4/0.0.0.0/udp/7543/quic-v1
 first mb photos --data anvil-data
-first object put /opt/anvil/VERSION photos/version --data anvil-data
+first cp /opt/anvil/VERSION s3://photos/version --data anvil-data
 token=$(first admin nodes invite --data anvil-data | sed -n 's/^ *anvil join //p')
 
 # A folder that cannot be written does not use up the invitation.
@@ -14,7 +14,7 @@ runuser -u anvil -- anvil join "$token" --data /var/lib/other --no-start 2>&1 | 
 runuser -u anvil -- anvil join "$token" --data /var/lib/anvil --no-start
 systemctl enable --now anvil
 timeout 300 sh -c 'until [ -e /var/lib/anvil/anvil.env ]; do sleep 0.2; done'
-anvil object get photos/version - --data /var/lib/anvil | cmp - /opt/anvil/VERSION
+anvil cp s3://photos/version - --data /var/lib/anvil | cmp - /opt/anvil/VERSION
 [ "$(anvil admin nodes list --data /var/lib/anvil | grep -c ' up ')" = 2 ]
 systemctl stop anvil
 first down --data anvil-data

@@ -23,7 +23,7 @@ await '[ -e /var/lib/anvil/anvil.env ]'
 grep -q TieredStopAtLevel "/proc/$(cat /var/lib/anvil/anvil.pid)/cmdline"
 configure check
 
-anvil object put /opt/anvil/VERSION homepage/version --data /var/lib/anvil
+anvil cp /opt/anvil/VERSION s3://homepage/version --data /var/lib/anvil
 curl -fsS --cacert fullchain.pem https://192.0.2.1/homepage/version | cmp - /opt/anvil/VERSION
 await 'curl -fs -o /dev/null --cacert fullchain.pem https://192.0.2.1:9001/sign-in'
 sed -i s/500GiB/600GiB/ /etc/anvil/anvil.yml

@@ -7,6 +7,7 @@ import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.status.EnumWords;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -26,7 +27,7 @@ public final class AnvilCli {
         // AWS's SDK and Netty log through SLF4J, which would search for a provider and report the result.
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");
-        System.exit(execute(arguments));
+        System.exit(arguments.length == 0 ? execute("help") : execute(arguments));
     }
 
     public static int execute(String... arguments) {
@@ -39,6 +40,10 @@ public final class AnvilCli {
     /** Returns the client commands that these arguments need; without arguments all of them. */
     public static CommandLine commandLine(String... arguments) {
         CommandLine commands = LazyCommandTree.of(AnvilCommand.class, List.of(arguments));
+        commands.getCommandSpec()
+                .usageMessage()
+                .sectionKeys(List.of("overview"))
+                .sectionMap(Map.of("overview", _ -> HelpCommand.overview()));
         commands.registerConverter(AdminRole.class, AnvilCli::parseRole);
         commands.registerConverter(Long.TYPE, AnvilCli::parseWholeNumber);
         commands.registerConverter(Integer.TYPE, text -> Math.toIntExact(parseWholeNumber(text)));

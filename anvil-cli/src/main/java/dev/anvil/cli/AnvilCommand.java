@@ -4,12 +4,10 @@ import dev.anvil.cli.admin.AdminCommands;
 import dev.anvil.cli.admin.AlertCommands;
 import dev.anvil.cli.admin.UserCommands;
 import dev.anvil.cli.auth.AuthCommands;
-import dev.anvil.cli.auth.ConfigureCommand;
 import dev.anvil.cli.auth.LoginCommand;
 import dev.anvil.cli.history.BranchCommands;
 import dev.anvil.cli.history.BucketDiffCommand;
 import dev.anvil.cli.history.BucketHistoryCommand;
-import dev.anvil.cli.history.MergeCommand;
 import dev.anvil.cli.history.RestoreCommand;
 import dev.anvil.cli.history.SnapshotCommands;
 import dev.anvil.cli.history.UndeleteObjectsCommand;
@@ -33,31 +31,11 @@ import dev.anvil.cli.object.ShareCommand;
 import dev.anvil.cli.object.SyncCommand;
 import picocli.CommandLine.Command;
 
-/** The root command. Prints the help if called without a subcommand. */
+/** The root command. Its help is {@link HelpCommand#overview}. */
 @Command(
         name = "anvil",
         versionProvider = VersionCommand.class,
-        description = "Anvil is an S3-compatible object store with erasure coding.",
-        synopsisSubcommandLabel = "COMMAND",
-        commandListHeading = "%nClient commands:%n",
-        footerHeading = "%nCommands for the node on this machine:%n",
-        footer = {
-            "  up         Start all services on this machine.",
-            "  join       Join the cluster of another machine that has invited this one.",
-            "  config     Show, check and change the settings of this node.",
-            "  backup     Create, list and restore backups of the catalogue.",
-            "  recover    Rebuild a lost data folder from its drives.",
-            "  rotate     Replace a secret on all nodes.",
-            "  test       Build and run the tests, in a clone of the repository.",
-            "",
-            "First steps:",
-            "  anvil up --detach",
-            "  anvil mb photos",
-            "  anvil cp cat.jpg s3://photos/",
-            "  anvil ls photos",
-            "",
-            "Exit codes: 0 success, 1 failure, 2 invalid arguments, 3 problems found."
-        },
+        description = "Anvil is an S3-compatible object store.",
         subcommands = {
             ListObjectsCommand.class,
             FindCommand.class,
@@ -76,7 +54,6 @@ import picocli.CommandLine.Command;
             SnapshotCommands.class,
             BranchCommands.class,
             BucketDiffCommand.class,
-            MergeCommand.class,
             UserCommands.class,
             StatusCommand.class,
             AlertCommands.class,
@@ -89,7 +66,6 @@ import picocli.CommandLine.Command;
             AdminCommands.class,
             LoginCommand.class,
             AuthCommands.class,
-            ConfigureCommand.class,
             CompletionCommand.class,
             VersionCommand.class,
             HelpCommand.class

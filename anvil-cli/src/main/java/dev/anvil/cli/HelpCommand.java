@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +22,18 @@ final class HelpCommand implements Runnable {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    /**
+     * Returns the help of the root command. It is a file, because it includes the commands of the server, and because
+     * the script {@code anvil} prints it before anything is built.
+     */
+    static String overview() {
+        try (InputStream text = Objects.requireNonNull(HelpCommand.class.getResourceAsStream("help.txt"))) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     @Override
     public void run() {

@@ -27,9 +27,7 @@ final class LazyCommandTree {
             return withHelpOptions(new CommandLine(command));
         }
         Command group = command.getAnnotation(Command.class);
-        return new CommandLine(CommandSpec.wrapWithoutInspection(command)
-                        .name(group.name())
-                        .aliases(group.aliases()))
+        return new CommandLine(CommandSpec.wrapWithoutInspection(command).name(group.name()))
                 .addSubcommand(
                         named.get() instanceof Class<?> type
                                 ? of(type, arguments.subList(1, arguments.size()))
@@ -55,9 +53,7 @@ final class LazyCommandTree {
         candidates.addAll(List.of(group.getAnnotation(Command.class).subcommands()));
         for (AnnotatedElement candidate : candidates) {
             Command command = candidate.getAnnotation(Command.class);
-            if (command != null
-                    && (command.name().equals(name)
-                            || List.of(command.aliases()).contains(name))) {
+            if (command != null && command.name().equals(name)) {
                 return Optional.of(candidate);
             }
         }

@@ -22,8 +22,8 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
 
     /** Words of other tools, and ours in the order of preference. */
     private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
-            Map.entry("upload", List.of("put", "cp")),
-            Map.entry("download", List.of("get", "cp")),
+            Map.entry("upload", List.of("cp")),
+            Map.entry("download", List.of("cp")),
             Map.entry("put", List.of("cp")),
             Map.entry("get", List.of("cp", "show")),
             Map.entry("cat", List.of("cp")),
@@ -35,11 +35,35 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
             Map.entry("remove", List.of("rm", "delete")),
             Map.entry("rm", List.of("delete")),
             Map.entry("ls", List.of("list")),
+            Map.entry("list", List.of("ls")),
+            Map.entry("copy", List.of("cp")),
+            Map.entry("move", List.of("mv")),
+            Map.entry("delete", List.of("rm", "remove")),
+            Map.entry("configure", List.of("login")),
             Map.entry("add", List.of("create")),
             Map.entry("mkdir", List.of("mb")),
             Map.entry("revert", List.of("undo")),
             Map.entry("start", List.of("up")),
             Map.entry("stop", List.of("down")));
+
+    /** Daily work has short commands, which people also look for in the groups. */
+    private static final Map<String, String> OUTSIDE_THE_GROUP = Map.of(
+            "bucket list",
+            "ls",
+            "bucket create",
+            "mb",
+            "bucket delete",
+            "rb",
+            "object list",
+            "ls",
+            "object put",
+            "cp",
+            "object get",
+            "cp",
+            "object delete",
+            "rm",
+            "snapshot diff",
+            "diff");
 
     @Override
     public int handleParseException(ParameterException failure, String[] arguments) {
@@ -81,8 +105,10 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
                 .findFirst()
                 .or(() -> closest(word, names))
                 .or(() -> inOneGroup(command, word));
+        Optional<String> outside = Optional.ofNullable(OUTSIDE_THE_GROUP.get(command.name() + " " + word))
+                .map(name -> "`anvil " + name + "`");
         return Optional.of("unknown command '" + word + "'"
-                + question(meant.map(name -> "`" + command.qualifiedName() + " " + name + "`")));
+                + question(outside.or(() -> meant.map(name -> "`" + command.qualifiedName() + " " + name + "`"))));
     }
 
     /** Finds {@code bucket watch} for {@code watch}, unless several groups have such a command. */
@@ -90,7 +116,6 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         List<String> found = command.subcommands().values().stream()
                 .filter(group -> group.getSubcommands().containsKey(word))
                 .map(group -> group.getCommandName() + " " + word)
-                .distinct()
                 .toList();
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }

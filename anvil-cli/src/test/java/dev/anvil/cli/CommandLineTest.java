@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,7 @@ class CommandLineTest {
     }
 
     @Test
-    void everyCommandHasADescriptionAndExamplesThatFitATerminal() {
+    void everyCommandHasOneNameADescriptionAndExamplesThatFitATerminal() {
         Deque<CommandLine> open = new ArrayDeque<>(List.of(AnvilCli.commandLine()));
         while (!open.isEmpty()) {
             CommandLine command = open.pop();
@@ -49,6 +48,7 @@ class CommandLineTest {
             assertThat(command.getCommandSpec().usageMessage().footer())
                     .filteredOn(line -> line.startsWith("  "))
                     .allMatch(line -> line.length() < 80);
+            assertThat(command.getCommandSpec().aliases()).isEmpty();
             open.addAll(command.getSubcommands().values());
         }
     }
@@ -60,7 +60,7 @@ class CommandLineTest {
                 "mb",
                 "admin regions create",
                 "admin regions create one two",
-                "object put file bucket-without-key",
+                "object head bucket-without-key",
                 "admin tasks list --state asleep",
                 "user test a s3:GetObject",
                 "admin tenants destroy --now",
@@ -87,11 +87,11 @@ class CommandLineTest {
                 "user rotate web --tenant t --overlap 7d",
                 "user create alice --role read-only-viewer --expires 2027-01-31T12:00:00Z",
                 "admin tenants update t --quota-bytes 2TiB --quota-objects none",
-                "admin region create europe-west-1",
+                "admin regions create europe-west-1",
                 "admin regions create --name europe-west-1",
                 "mb photos",
                 "snapshot create photos first",
-                "object undelete photos/cat.jpg",
+                "undelete photos/cat.jpg",
                 "admin tasks list --type reclaim-blob --state dead-letter",
                 "user test a object:read b/k --tenant t"
             })
@@ -107,7 +107,9 @@ class CommandLineTest {
                     cp a b --rec           | anvil cp: unknown option '--rec'. Did you mean --recursive?
                     ls --password=secret   | anvil ls: unknown option '--password'
                     buckt list             | anvil: unknown command 'buckt'. Did you mean `anvil bucket`?
-                    object upload a b      | anvil object: unknown command 'upload'. Did you mean `anvil object put`?
+                    upload a b             | anvil: unknown command 'upload'. Did you mean `anvil cp`?
+                    bucket list            | anvil bucket: unknown command 'list'. Did you mean `anvil ls`?
+                    admin node list        | anvil admin: unknown command 'node'. Did you mean `anvil admin nodes`?
                     snyc a b               | anvil: unknown command 'snyc'. Did you mean `anvil sync`?
                     watch photos           | anvil: unknown command 'watch'. Did you mean `anvil bucket watch`?
                     events status          | anvil: unknown command 'events'. Did you mean `anvil admin events`?
@@ -124,7 +126,7 @@ class CommandLineTest {
         Deque<CommandLine> open = new ArrayDeque<>(List.of(AnvilCli.commandLine()));
         while (!open.isEmpty()) {
             CommandLine command = open.pop();
-            open.addAll(Set.copyOf(command.getSubcommands().values()));
+            open.addAll(command.getSubcommands().values());
             String[] path = command.getCommandSpec().qualifiedName().split(" ", -1);
             String[] names = Arrays.copyOfRange(path, 1, path.length);
             CommandLine alone = AnvilCli.commandLine(names);
@@ -147,7 +149,7 @@ class CommandLineTest {
 
     @Test
     void unreachableServerExitsWithOneAndPrintsOneLine(@TempDir Path folder) {
-        assertThat(run("bucket", "ls", "--data", folder.toString())).isEqualTo(1);
+        assertThat(run("ls", "--data", folder.toString())).isEqualTo(1);
         assertThat(err.toString())
                 .startsWith("anvil: ")
                 .contains("anvil up --data")
@@ -179,15 +181,5 @@ class CommandLineTest {
     void printsTheVersion(String argument) {
         assertThat(run(argument)).isZero();
         assertThat(out.toString()).startsWith("anvil ");
-    }
-
-    @Test
-    void helpShowsOneNameForEachCommand() {
-        CommandLine anvil = AnvilCli.commandLine();
-
-        assertThat(anvil.getHelp().subcommands()).containsKeys("mb", "rb", "user", "undelete", "restore", "merge");
-        assertThat(run("bucket", "--help")).isZero();
-        assertThat(run("admin", "--help")).isZero();
-        assertThat(out.toString()).doesNotContain("  snapshot", "  create", "  apps", "  users", "  policies");
     }
 }

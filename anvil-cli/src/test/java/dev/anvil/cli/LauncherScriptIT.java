@@ -22,6 +22,7 @@ class LauncherScriptIT {
         Files.copy(
                 Path.of("run-client.sh"),
                 Files.createDirectory(tree.resolve("anvil-cli")).resolve("run-client.sh"));
+        Files.createSymbolicLink(tree.resolve("anvil-cli/src"), Path.of("src").toRealPath());
         Process process = new ProcessBuilder("bash", "-c", "bash anvil " + arguments)
                 .directory(tree.toFile())
                 .redirectErrorStream(true)

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
  * run as separate processes.
  */
 @Command(
-        name = "bootstrap",
+        name = BootstrapCommand.NAME,
         mixinStandardHelpOptions = true,
         description =
                 "Create the region, a tenant and the first administrator for services that run without `anvil up`, and print the keys.",
@@ -38,6 +38,8 @@ import picocli.CommandLine.Mixin;
             "Can be repeated: existing entries are kept, and the same keys are printed."
         })
 final class BootstrapCommand implements Callable<Integer> {
+    static final String NAME = "admin bootstrap";
+
     @Mixin
     private final CommandOutputMixin output = new CommandOutputMixin();
 

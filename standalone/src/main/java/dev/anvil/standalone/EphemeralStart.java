@@ -35,7 +35,7 @@ final class EphemeralStart {
         return exitCode;
     }
 
-    int run(UpOptions options) throws IOException, InterruptedException {
+    int run(UpOptions options, boolean verbose) throws IOException, InterruptedException {
         DataFolder folder = DetachedProcessLauncher.isDetached() ? folderOfLauncher() : newFolder();
         FolderRemover remover = new FolderRemover(folder);
         UpSettings settings = EphemeralSettings.read(
@@ -45,7 +45,7 @@ final class EphemeralStart {
                 name -> System.out.println("anvil: an ephemeral store ignores the variable " + name));
         EphemeralMode.enable();
         try {
-            return UpCommand.run(settings, Optional.of(remover));
+            return UpCommand.run(settings, Optional.of(remover), verbose);
         } catch (IOException | CommandFailure e) {
             printLog(folder);
             throw e;

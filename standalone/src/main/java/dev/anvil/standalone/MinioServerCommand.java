@@ -64,7 +64,7 @@ final class MinioServerCommand implements Callable<Integer> {
                 .filter(_ -> !UpSettings.OFF.equals(environment.get(CONSOLE)))
                 .ifPresent(console -> environment.put(CONSOLE, console));
         UpOptions options = new UpOptions(folder(environment), Map.of(S3, "0.0.0.0:9000", CONSOLE, "0.0.0.0:9001"));
-        return UpCommand.run(UpCommand.readSettings(options, environment));
+        return UpCommand.run(UpCommand.readSettings(options, environment), Optional.empty(), false);
     }
 
     private Path folder(Map<String, String> environment) {

@@ -91,15 +91,14 @@ public final class StandaloneApplication {
             words.add("--help");
         }
         String command = String.join(" ", words.subList(0, Math.min(3, words.size())));
-        if (command.startsWith("admin bootstrap")) {
-            words.removeFirst();
-        } else if (command.matches("admin nodes? invite")) {
-            words.subList(0, 3).clear();
-            words.addFirst(InviteCommand.NAME);
-        } else if (command.matches("admin databases? move")) {
-            words.subList(0, 3).clear();
-            words.addFirst(MoveDatabaseCommand.NAME);
-        } else if (command.matches("admin databases?( -h| --help)?")) {
+        for (String name : List.of(BootstrapCommand.NAME, InviteCommand.NAME, MoveDatabaseCommand.NAME)) {
+            if ((command + " ").startsWith(name + " ")) {
+                // The other commands of the group belong to the client, so the whole name is one word here.
+                words.subList(0, name.split(" ", -1).length).clear();
+                words.addFirst(name);
+            }
+        }
+        if (command.matches("admin database( -h| --help)?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
         } else if (command.matches("backup|config|rotate")) {

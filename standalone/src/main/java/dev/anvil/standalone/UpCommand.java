@@ -95,13 +95,18 @@ final class UpCommand implements Callable<Integer> {
                     + " the access key anvil-test with the secret anvil-test-secret.")
     private boolean ephemeral;
 
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Also print when each service has started, and the internal addresses.")
+    private boolean verbose;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (ephemeral) {
             if (spec != null && spec.commandLine().getParseResult().hasMatchedOption("--data")) {
                 throw EphemeralSettings.refusal("--data");
             }
-            return detach ? new EphemeralStart().detach(arguments()) : new EphemeralStart().run(options);
+            return detach ? new EphemeralStart().detach(arguments()) : new EphemeralStart().run(options, verbose);
         }
         UpSettings settings = readSettings(options, System.getenv());
         create(settings.folder());
@@ -110,9 +115,9 @@ final class UpCommand implements Callable<Integer> {
         }
         if (settings.network().isPresent() && settings.remembered().values().containsKey(RememberedOptions.METADATA)) {
             updateRoles(settings);
-            return run(readSettings(options, System.getenv()));
+            settings = readSettings(options, System.getenv());
         }
-        return run(settings);
+        return run(settings, Optional.empty(), verbose);
     }
 
     private static void updateRoles(UpSettings settings) throws IOException, InterruptedException {
@@ -156,11 +161,7 @@ final class UpCommand implements Callable<Integer> {
         }
     }
 
-    static int run(UpSettings settings) throws IOException, InterruptedException {
-        return run(settings, Optional.empty());
-    }
-
-    static int run(UpSettings settings, Optional<FolderRemover> temporaryFolder)
+    static int run(UpSettings settings, Optional<FolderRemover> temporaryFolder, boolean verbose)
             throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
         create(folder);
@@ -175,6 +176,7 @@ final class UpCommand implements Callable<Integer> {
             InstanceLaunch launch = new InstanceLaunch(
                     DetachedProcessLauncher.isDetached(),
                     Terminal.isPresent(),
+                    verbose,
                     DetachedProcessLauncher.lastExit(),
                     new SelfLauncher(StandaloneApplication.class),
                     StartManifest::apply,

@@ -60,7 +60,6 @@ class CommandReferenceTest {
 
     private static Stream<CommandSpec> descendants(CommandLine group) {
         return group.getSubcommands().values().stream()
-                .distinct()
                 .filter(command -> !command.getCommandSpec().usageMessage().hidden())
                 .flatMap(command -> Stream.concat(Stream.of(command.getCommandSpec()), descendants(command)));
     }

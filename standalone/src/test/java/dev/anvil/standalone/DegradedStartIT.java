@@ -47,7 +47,7 @@ class DegradedStartIT {
                 Files.writeString(folder.resolve("file"), "x".repeat(300_000)).toString();
         try (Instance up = Instance.up(data, Map.of())) {
             up.anvil("mb", "photos").succeeded();
-            up.anvil("object", "put", file, "photos/before").succeeded();
+            up.anvil("cp", file, "s3://photos/before").succeeded();
         }
         Path drive = data.resolve("drives/drive-1");
         DriveId id = new DriveCandidate(drive).drive().orElseThrow().drive();
@@ -56,7 +56,7 @@ class DegradedStartIT {
         tool.run("mkfifo", pipe.toString()).succeeded();
 
         try (Instance up = Instance.up(data, Map.of())) {
-            up.anvil("object", "get", "photos/before", "-").succeeded();
+            up.anvil("cp", "s3://photos/before", "-").succeeded();
             await().untilAsserted(
                             () -> assertThat(up.anvil("status").succeeded().output())
                                     .contains("is loading its index (0 %)", "1 drive is loading")

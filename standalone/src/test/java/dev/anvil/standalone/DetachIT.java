@@ -138,15 +138,15 @@ class DetachIT {
         Path copy = folder.resolve("copy.txt");
         for (List<String> command : List.of(
                 List.of("mb", "words"),
-                List.of("object", "put", file.toString(), "words/a/hello"),
-                List.of("object", "get", "words/a/hello", copy.toString()),
+                List.of("cp", file.toString(), "s3://words/a/hello"),
+                List.of("cp", "s3://words/a/hello", copy.toString()),
                 List.of("admin", "tenants", "create", "--name", "acme"),
                 List.of("user", "create", "--tenant", "acme", "--name", "web", "--json"),
                 List.of("user", "grant", "web", "--tenant", "acme", "--policy", "object:*|words/*"),
                 List.of("admin", "nodes", "list"),
                 List.of("admin", "tasks", "count"),
                 List.of("auth", "token"),
-                List.of("object", "rm", "-r", "words"),
+                List.of("rm", "-r", "words"),
                 List.of("rb", "words"))) {
             List<String> whole = new ArrayList<>(command);
             whole.addAll(List.of("--data", data));

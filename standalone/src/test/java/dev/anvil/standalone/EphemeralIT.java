@@ -35,13 +35,14 @@ class EphemeralIT {
                             .succeeded()
                             .output())
                     .contains("is ephemeral", "ignores the variable GLOBAL_DATABASE_URL", "greeting.txt")
-                    .doesNotContain("/udp/7443/")
+                    .doesNotContain("/udp/", " s  PostgreSQL")
                     .containsPattern("drives +1 in");
             assertThat(abandoned.root()).doesNotExist();
             DataFolder folder = folders.list().getFirst();
             assertThat(EnvFile.read(folder.env()).values())
                     .containsEntry("AWS_ACCESS_KEY_ID", "anvil-test")
                     .containsEntry("AWS_SECRET_ACCESS_KEY", "anvil-test-secret");
+            assertThat(folder.env()).content().contains("/udp/").doesNotContain("/udp/7443/");
             for (String service : List.of("ANVIL_S3_ENDPOINT", "ANVIL_ENDPOINT")) {
                 String url = EnvFile.read(folder.env()).get(service).orElseThrow();
                 assertThat(shell.run("curl", "--silent", "--header", "Host: rebound.example.com", url)
@@ -68,8 +69,8 @@ class EphemeralIT {
     @Test
     void killedStoreLeavesNeitherItsFolderNorPostgres(@TempDir Path temporary) throws IOException {
         Tool shell = shellIn(temporary);
-        try (ChildProcess up = shell.start(List.of("./anvil", "up", "--ephemeral"))) {
-            up.awaitOutput("PostgreSQL on");
+        try (ChildProcess up = shell.start(List.of("./anvil", "up", "--ephemeral", "--verbose"))) {
+            up.awaitOutput(" s  PostgreSQL");
             DataFolder folder = new EphemeralFolders(shell.environment()).list().getFirst();
             ProcessHandle postgres = PostgresProcesses.of(folder).getFirst();
 

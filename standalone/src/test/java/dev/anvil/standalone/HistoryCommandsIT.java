@@ -345,7 +345,7 @@ class HistoryCommandsIT {
         s3.putBucketEncryption(put -> put.bucket("stricter").serverSideEncryptionConfiguration(all -> all.rules(rule)));
 
         for (String command :
-                List.of("undelete stricter/deleted", "restore stricter --to plain", "merge stricter-next")) {
+                List.of("undelete stricter/deleted", "restore stricter --to plain", "branch merge stricter-next")) {
             assertThat(refused(command + " --dry-run")).contains(", ENCRYPTION REFUSED", "do not allow 1 object");
             assertThat(refused(command)).contains("are not encrypted", "--keep-encryption");
         }
@@ -356,7 +356,7 @@ class HistoryCommandsIT {
                 .destinationBucket("stricter-next")
                 .destinationKey("merged")
                 .serverSideEncryption("AES256"));
-        anvil("merge stricter-next");
+        anvil("branch merge stricter-next");
         assertThat(s3.copyObject(copy -> copy.sourceBucket("stricter--at-plain")
                                 .sourceKey("deleted")
                                 .destinationBucket("stricter")
@@ -550,13 +550,13 @@ class HistoryCommandsIT {
         create("unrestored", Map.of("a", "1"));
         assertThat(refused("restore unrestored --to missing --into never-created"))
                 .contains("missing");
-        assertThat(anvil("bucket ls")).doesNotContain("never-created");
+        assertThat(anvil("ls")).doesNotContain("never-created");
     }
 
     @Test
     void objectsAndBucketsAreUndeletedUnlessTheyWerePurged() {
         create("undeleted", Map.of("a", "1", "a.bak", "2", "folder/b", "3", "personal", "4"));
-        anvil("object rm --recursive undeleted");
+        anvil("rm --recursive undeleted");
         anvil("undelete undeleted/a");
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
         undo(anvil("undelete --recursive undeleted/folder/"));
@@ -610,7 +610,7 @@ class HistoryCommandsIT {
         assertThat(refused("snapshot delete guarded clean --dry-run")).contains("locked until");
         assertThat(refused("object purge guarded/a --dry-run")).contains("locked until");
         assertThat(refused("object purge guarded/a --yes")).contains("locked until");
-        assertThat(anvil("snapshot diff guarded clean")).containsPattern("replaced +9 B +a");
+        assertThat(anvil("diff guarded@clean guarded")).containsPattern("replaced +9 B +a");
         assertThat(content("guarded--at-clean")).isEqualTo(Map.of("a", "plain"));
         anvil("restore guarded --to clean --yes");
         assertThat(content("guarded")).isEqualTo(Map.of("a", "plain"));
@@ -639,11 +639,11 @@ class HistoryCommandsIT {
         put("published", "index", "hotfix");
         assertThat(anvil("diff published published-next")).contains("1 added and 1 replaced");
 
-        assertThat(refused("merge published-next --dry-run")).containsPattern("CONFLICT +3 B +index");
-        assertThat(refused("merge published-next")).contains("conflict: index", "--overwrite");
+        assertThat(refused("branch merge published-next --dry-run")).containsPattern("CONFLICT +3 B +index");
+        assertThat(refused("branch merge published-next")).contains("conflict: index", "--overwrite");
         assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
 
-        String output = anvil("merge published-next --overwrite");
+        String output = anvil("branch merge published-next --overwrite");
         assertThat(content("published")).isEqualTo(Map.of("index", "new", "news", "new", "style", "old"));
         undo(output);
         assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
@@ -681,7 +681,7 @@ class HistoryCommandsIT {
                             S3Exception.class,
                             denied -> assertThat(denied.statusCode()).isEqualTo(403));
         }
-        anvil("merge dataset-job");
+        anvil("branch merge dataset-job");
         assertThat(content("dataset")).isEqualTo(Map.of("input", "rows", "output", "sum"));
     }
 }

@@ -38,7 +38,7 @@ class NodeTasksIT {
             }
         });
 
-        String status = up.anvil("status", "--tasks").output();
+        String status = up.anvil("status", "--verbose").output();
 
         TASKS.forEach(task -> assertThat(status).containsPattern(task + " +node +(every|running for|listening|off)"));
         assertThat(status).containsPattern("upkeep +metadata ").doesNotContainPattern("upkeep +node ");

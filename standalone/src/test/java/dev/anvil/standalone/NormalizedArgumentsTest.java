@@ -12,25 +12,25 @@ class NormalizedArgumentsTest {
             value = {
                 "'', up",
                 "anvil, up",
-                "anvil --init-cluster, up --init-cluster",
-                "--data /srv, up --data /srv",
-                "up --help, up --help",
-                "help up, up --help",
-                "help admin nodes invite, admin nodes invite --help",
-                "help admin database, admin database move --help",
-                "help rotate, rotate --help",
-                "minio server /data, server /data",
+                "anvil --init-cluster, up|--init-cluster",
+                "--data /srv, up|--data|/srv",
+                "up --help, up|--help",
+                "help up, up|--help",
+                "help admin nodes invite, admin nodes invite|--help",
+                "help admin database, admin database move|--help",
+                "help rotate, rotate|--help",
+                "minio server /data, server|/data",
                 "--help, --help",
-                "anvil admin regions create north, admin regions create north",
-                "admin bootstrap --json, bootstrap --json",
-                "admin node invite --valid-for 1h, admin nodes invite --valid-for 1h",
-                "admin databases move -, admin database move -",
-                "admin database, admin database move --help",
-                "admin nodes list, admin nodes list",
-                "object put anvil a/b, object put anvil a/b"
+                "anvil admin regions create north, admin|regions|create|north",
+                "admin bootstrap --json, admin bootstrap|--json",
+                "admin nodes invite --valid-for 1h, admin nodes invite|--valid-for|1h",
+                "admin database move -, admin database move|-",
+                "admin database, admin database move|--help",
+                "admin nodes list, admin|nodes|list",
+                "cp anvil s3://a/b, cp|anvil|s3://a/b"
             })
     void startsANodeWithoutACommand(String typed, String meant) {
         String[] arguments = typed.isEmpty() ? new String[0] : typed.split(" ");
-        assertThat(String.join(" ", StandaloneApplication.normalize(arguments))).isEqualTo(meant);
+        assertThat(String.join("|", StandaloneApplication.normalize(arguments))).isEqualTo(meant);
     }
 }

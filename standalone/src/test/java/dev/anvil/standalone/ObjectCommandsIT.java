@@ -346,9 +346,8 @@ class ObjectCommandsIT {
     void messagesNameTheKeyThePathAndThePort() throws IOException {
         bucket("cli-messages", "docs/a");
         write("file", "1");
-        assertThat(refused("object rm cli-messages/nope"))
-                .contains("s3://cli-messages/nope does not exist", "0 objects");
-        assertThat(refused("object get cli-messages/nope.jpg ~")).contains("s3://cli-messages/nope.jpg does not exist");
+        assertThat(refused("rm cli-messages/nope")).contains("s3://cli-messages/nope does not exist", "0 objects");
+        assertThat(refused("cp s3://cli-messages/nope.jpg ~")).contains("s3://cli-messages/nope.jpg does not exist");
         assertThat(refused("rm cli-messages/docs")).contains("is a folder");
         assertThat(refused("cp ~/file s3://cli-no-such-bucket/"))
                 .contains("~/file to s3://cli-no-such-bucket/file: unknown bucket");

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cli.AnvilCli;
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SharedInstance;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +34,23 @@ class UserCommandsIT {
 
     UserCommandsIT(Instance up) {
         this.up = up;
+    }
+
+    @Test
+    void loginSavesAnAccessKeyForLaterCommands() {
+        anvil(0, "mb after-login");
+        Tool shell = new Tool(folder, Map.of("XDG_CONFIG_HOME", folder.toString()));
+
+        shell.run(
+                        "env",
+                        "AWS_SECRET_ACCESS_KEY=" + up.keys().secret(),
+                        Checkout.anvil(),
+                        "login",
+                        "--endpoint=" + up.value("ANVIL_ENDPOINT"),
+                        "--access-key=" + up.keys().id())
+                .succeeded();
+
+        assertThat(shell.run(Checkout.anvil(), "ls").succeeded().output()).contains("after-login");
     }
 
     @Test

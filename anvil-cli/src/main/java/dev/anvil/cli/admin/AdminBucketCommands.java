@@ -21,10 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands for the buckets of all tenants. */
-@Command(
-        name = "buckets",
-        aliases = "bucket",
-        description = "Manage the buckets of all tenants, with quotas and usage.")
+@Command(name = "buckets", description = "Manage the buckets of all tenants, with quotas and usage.")
 final class AdminBucketCommands {
     @Command(name = "create", description = "Create a bucket for a tenant.")
     int create(
@@ -48,7 +45,7 @@ final class AdminBucketCommands {
                 bucket -> "bucket " + bucket.getName() + " of tenant " + bucket.getTenantName() + " created");
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the buckets of all tenants.")
+    @Command(name = "list", description = "List the buckets of all tenants.")
     int list(
             @Mixin AdminCommandMixin admin,
             @Option(
@@ -136,7 +133,7 @@ final class AdminBucketCommands {
     }
 
     @Command(
-            name = "set-public-access",
+            name = "set-public",
             description = "Allow everyone to list any tenant's bucket and read its objects, by its bucket policy.")
     int setPublicAccess(
             @Mixin AdminCommandMixin admin,

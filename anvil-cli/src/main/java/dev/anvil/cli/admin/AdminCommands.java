@@ -18,23 +18,23 @@ import picocli.CommandLine.Command;
             "`anvil admin database move URL` moves the databases of `anvil up` to a PostgreSQL server of their own."
         },
         subcommands = {
-            RegionCommands.class,
-            TenantCommands.class,
-            TaskCommands.class,
             NodeCommands.class,
             DriveCommands.class,
             RebalanceCommands.class,
+            RegionCommands.class,
+            TenantCommands.class,
             AdminBucketCommands.class,
-            ReplicationCommands.class,
             IdentityProviderCommands.class,
             GatewaySettingCommands.class,
+            ReplicationCommands.class,
             EventTargetCommands.class,
-            SecretEncryptionKeyCommands.class,
-            GarbageSweepCommands.class,
+            ImportMinioCommand.class,
             ShowUsageCommand.class,
             ShowTrafficCommand.class,
             ListAuditLogCommand.class,
             VerifyCatalogueCommand.class,
-            ImportMinioCommand.class
+            TaskCommands.class,
+            GarbageSweepCommands.class,
+            SecretEncryptionKeyCommands.class
         })
 public final class AdminCommands {}

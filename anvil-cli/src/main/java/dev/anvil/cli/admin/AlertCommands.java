@@ -169,7 +169,7 @@ public final class AlertCommands {
                 receivers -> "the test was accepted by " + String.join(", ", receivers));
     }
 
-    @Command(name = "remove", aliases = "delete", description = "Remove a receiver.")
+    @Command(name = "remove", description = "Remove a receiver.")
     int remove(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The receiver.") String name) {

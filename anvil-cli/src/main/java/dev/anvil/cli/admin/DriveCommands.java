@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
 /** The commands for single drives. Each can be repeated after an interruption. */
 @Command(
         name = "drives",
-        aliases = "drive",
         description = "Add, replace and remove disks while the store runs.",
         footer = {
             "",

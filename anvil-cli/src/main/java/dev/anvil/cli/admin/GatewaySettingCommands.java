@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
 /** The commands for the settings that all gateways share. */
 @Command(
         name = "settings",
-        aliases = "setting",
         description = "Manage the targets of events and the ways to sign in, for all gateways and without a restart.")
 final class GatewaySettingCommands {
     @Command(

@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 /** The commands for single sign-on. */
 @Command(
         name = "identity-providers",
-        aliases = "identity-provider",
         description = "Manage and check the providers with which people and programs sign in.")
 final class IdentityProviderCommands {
     /** The options that select an OpenID Connect provider of a tenant. */

@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
 /** The commands for nodes. */
 @Command(
         name = "nodes",
-        aliases = "node",
         description = "Manage the nodes of the cluster and their drives.",
         footer = {
             "",

@@ -14,10 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands for regions. */
-@Command(
-        name = "regions",
-        aliases = "region",
-        description = "Manage regions, each with its own regional database, gateways and drives.")
+@Command(name = "regions", description = "Manage regions, each with its own regional database, gateways and drives.")
 final class RegionCommands {
     @Command(name = "create", description = "Register a region.")
     int create(

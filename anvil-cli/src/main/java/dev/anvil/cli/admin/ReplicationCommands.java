@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** The commands for the replication to other stores. */
 @Command(
         name = "replications",
-        aliases = "replication",
         description = "Replicate buckets to other sites, which can be Anvil or other S3 stores.",
         subcommands = ReplicationTargetCommands.class)
 final class ReplicationCommands {

@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 /** The commands for the targets that tenants can choose. */
 @Command(
         name = "targets",
-        aliases = "target",
         description = "Offer buckets of other stores to a tenant, for PutBucketReplication and OpenTofu.")
 final class ReplicationTargetCommands {
     @Command(

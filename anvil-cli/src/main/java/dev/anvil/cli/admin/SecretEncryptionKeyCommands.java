@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The commands for encryption keys. */
-@Command(name = "keys", aliases = "key", description = "Manage the keys that encrypt secrets in the database.")
+@Command(name = "keys", description = "Manage the keys that encrypt secrets in the database.")
 final class SecretEncryptionKeyCommands {
     @Command(name = "list", description = "List the keys that encrypt secrets in the database.")
     int list(@Mixin AdminCommandMixin admin) {

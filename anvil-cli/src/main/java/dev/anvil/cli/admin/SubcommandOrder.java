@@ -23,7 +23,7 @@ final class SubcommandOrder implements IModelTransformer {
             "update",
             "reset-secret",
             "rotate",
-            "set-public-access",
+            "set-public",
             "delete-policy",
             "delete",
             "test",
@@ -46,7 +46,6 @@ final class SubcommandOrder implements IModelTransformer {
 
     private static void sort(CommandSpec noun) {
         List<CommandLine> verbs = noun.subcommands().values().stream()
-                .distinct()
                 .sorted(Comparator.comparingInt(verb -> ORDER.indexOf(verb.getCommandName())))
                 .toList();
         verbs.forEach(verb -> noun.removeSubcommand(verb.getCommandName()));

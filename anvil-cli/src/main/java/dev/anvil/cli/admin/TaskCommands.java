@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands for background tasks. */
-@Command(name = "tasks", aliases = "task", description = "Manage background tasks.")
+@Command(name = "tasks", description = "Manage background tasks.")
 final class TaskCommands {
     private static final String TASK_ID = "The task id from `anvil admin tasks list`.";
 

@@ -24,10 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands for tenants. */
-@Command(
-        name = "tenants",
-        aliases = "tenant",
-        description = "Manage tenants, which own buckets and are isolated from each other.")
+@Command(name = "tenants", description = "Manage tenants, which own buckets and are isolated from each other.")
 final class TenantCommands {
     @Command(name = "create", description = "Create a tenant.")
     int create(

@@ -52,7 +52,7 @@ public final class UserCommands {
     /** The credentials of a user that exists at another site, so that its clients can use both. */
     static final class ExistingCredentials {
         @Option(
-                names = {"--access-key", "--client-id"},
+                names = "--access-key",
                 paramLabel = "ID",
                 required = true,
                 description = "Use this access key instead of a new one, for example that of the user at another site.")
@@ -143,7 +143,7 @@ public final class UserCommands {
                 + "\nStore the secret key now: it cannot be shown again.";
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the users.")
+    @Command(name = "list", description = "List the users.")
     int list(@Mixin AdminCommandMixin admin, @Mixin TenantOption tenant) {
         return admin.run(server -> Listings.users(server, tenant.name(server)), users -> {
             Table table = new Table("NAME", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");

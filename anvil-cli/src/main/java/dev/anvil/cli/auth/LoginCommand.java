@@ -1,6 +1,8 @@
 package dev.anvil.cli.auth;
 
+import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.connection.Profiles;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.cli.signin.TerminalOidcSignIn;
 import dev.anvil.client.CaFile;
@@ -15,23 +17,28 @@ import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(
         name = "login",
-        description = "Sign in with your organisation's account. Saves credentials that expire in a profile.",
+        description = "Sign in to a store with an access key or your organisation's account, and save a profile.",
         footer = {
             "",
             "Examples:",
+            "  anvil login --endpoint https://anvil.example.com:50051 --access-key AKIA...",
             "  anvil login --endpoint https://anvil.example.com:50051",
             "  anvil login --role arn:aws:iam::123456789012:role/readers",
             "",
@@ -39,6 +46,8 @@ import picocli.CommandLine.Spec;
             "  credential_process = anvil auth credential-process"
         })
 public final class LoginCommand implements Callable<Integer> {
+    private static final Set<String> OPTIONS_FOR_A_KEY = Set.of("--access-key", "--endpoint", "--ca-file", "--profile");
+
     @Option(
             names = "--profile",
             paramLabel = "NAME",
@@ -51,6 +60,13 @@ public final class LoginCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT",
             description = "The address of the gateway (default: that of the profile, or ANVIL_ENDPOINT).")
     private @Nullable String endpoint;
+
+    @Option(
+            names = "--access-key",
+            paramLabel = "ID",
+            description = "Save this key instead of signing in with a browser. The command asks for the secret, or"
+                    + " reads AWS_SECRET_ACCESS_KEY if there is no terminal.")
+    private @Nullable String accessKey;
 
     @Option(
             names = "--s3-endpoint",
@@ -89,8 +105,9 @@ public final class LoginCommand implements Callable<Integer> {
     @Option(
             names = "--duration",
             paramLabel = "DURATION",
-            defaultValue = "PT1H",
-            description = "How long the credentials are valid, such as PT30M (default: ${DEFAULT-VALUE}).")
+            defaultValue = "1h",
+            converter = DurationConverter.class,
+            description = "How long the credentials are valid, such as 30m (default: ${DEFAULT-VALUE}).")
     private Duration duration = Duration.ofHours(1);
 
     @Option(names = "--device", description = "Sign in with a browser on another device.")
@@ -111,7 +128,9 @@ public final class LoginCommand implements Callable<Integer> {
     public Integer call() {
         Profiles profiles = Profiles.of(System.getenv());
         Optional<EnvFile> savedProfile = profiles.read(profile);
-        if (savedProfile.isPresent() && SignInSession.of(savedProfile.get()).isEmpty()) {
+        if (accessKey == null
+                && savedProfile.isPresent()
+                && SignInSession.of(savedProfile.get()).isEmpty()) {
             throw new CommandFailure("the profile '" + profile
                     + "' contains permanent credentials: choose another name with --profile NAME");
         }
@@ -131,8 +150,16 @@ public final class LoginCommand implements Callable<Integer> {
                 ? caFile.toAbsolutePath().normalize()
                 : savedProfile
                         .flatMap(saved -> saved.get(InstanceVariables.CA_FILE))
-                        .map(Path::of)
+                        .or(() -> Optional.ofNullable(System.getenv(InstanceVariables.CA_FILE)))
+                        .filter(file -> !file.isBlank())
+                        .map(file -> Path.of(file).toAbsolutePath())
                         .orElse(null);
+        String usage = profile.equals(Profiles.DEFAULT) ? "" : "; use it with --profile " + profile;
+        if (accessKey != null) {
+            Path file = profiles.save(profile, profileWithKey(gateway, ca, accessKey));
+            print("profile '" + profile + "' saved in " + file + usage);
+            return 0;
+        }
         SignInProvider identityProvider =
                 provider(sts, ca).withClientSecret(System.getenv().getOrDefault("ANVIL_SIGN_IN_CLIENT_SECRET", ""));
         SignInTokens tokens;
@@ -146,8 +173,31 @@ public final class LoginCommand implements Callable<Integer> {
         profiles.save(profile, session.toProfile());
         print("signed in as " + session.credentials().sessionArn() + " until "
                 + session.credentials().expires()
-                + (profile.equals(Profiles.DEFAULT) ? "" : "; use it with --profile " + profile));
+                + usage);
         return 0;
+    }
+
+    /** The secret has no option, because all users of a machine can see the arguments of commands. */
+    private EnvFile profileWithKey(String gateway, @Nullable Path ca, String id) {
+        for (OptionSpec option :
+                Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+            if (!OPTIONS_FOR_A_KEY.contains(option.longestName())) {
+                throw new CommandFailure(option.longestName() + " applies to single sign-on, not to --access-key");
+            }
+        }
+        String secret = Terminal.askSecret("Secret key: ")
+                .or(() -> Optional.ofNullable(System.getenv(InstanceVariables.SECRET_ACCESS_KEY)))
+                .filter(text -> !text.isBlank())
+                .orElseThrow(() -> new CommandFailure(
+                        "the secret is missing: enter it in a terminal, or set AWS_SECRET_ACCESS_KEY in a script"));
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put(InstanceVariables.ENDPOINT, gateway);
+        variables.put(InstanceVariables.ACCESS_KEY_ID, id);
+        variables.put(InstanceVariables.SECRET_ACCESS_KEY, secret);
+        if (ca != null) {
+            variables.put(InstanceVariables.CA_FILE, ca.toString());
+        }
+        return new EnvFile(variables);
     }
 
     private static URI url(String text) {
@@ -176,7 +226,7 @@ public final class LoginCommand implements Callable<Integer> {
         if (matching.size() != 1) {
             throw new CommandFailure(
                     offered.isEmpty()
-                            ? "the gateway offers no identity provider: give --issuer and --client-id"
+                            ? "the gateway offers no identity provider: give --access-key, or --issuer and --client-id"
                             : "choose the identity provider with --provider: "
                                     + offered.stream().map(SignInProvider::name).collect(Collectors.joining(", ")));
         }

@@ -10,10 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(
-        name = "token",
-        aliases = "get-token",
-        description = "Print an access token for the header `authorization: Bearer TOKEN`.")
+@Command(name = "token", description = "Print an access token for the header `authorization: Bearer TOKEN`.")
 final class PrintTokenCommand implements Callable<Integer> {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();

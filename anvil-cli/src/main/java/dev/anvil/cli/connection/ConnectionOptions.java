@@ -24,7 +24,7 @@ public final class ConnectionOptions {
                     "Connect to the instance on this machine with the data folder DIR. Its address and credentials are read from there.")
     private @Nullable Path data;
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Use a profile saved by `anvil configure`.")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Use a profile saved by `anvil login`.")
     private @Nullable String profile;
 
     @Option(

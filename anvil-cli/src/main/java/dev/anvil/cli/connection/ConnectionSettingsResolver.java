@@ -77,7 +77,7 @@ final class ConnectionSettingsResolver {
         if (profile != null) {
             return profiles.find(profile)
                     .orElseThrow(() -> new CommandFailure("unknown profile '" + profile + "' (" + profiles.file(profile)
-                            + "): create it with `anvil configure --profile " + profile + "`"));
+                            + "): create it with `anvil login --profile " + profile + "`"));
         }
         if (endpoint != null || environment.containsKey(InstanceVariables.ENDPOINT)) {
             return new EnvFile(connectionVariables());
@@ -92,7 +92,7 @@ final class ConnectionSettingsResolver {
         }
         return new CommandFailure(
                 "no server is configured: start one with `anvil up`, or give --data DIR for an instance"
-                        + " on this machine, or --profile NAME after `anvil configure`, or set ANVIL_ENDPOINT,"
+                        + " on this machine, or --profile NAME after `anvil login`, or set ANVIL_ENDPOINT,"
                         + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
     }
 
@@ -142,6 +142,6 @@ final class ConnectionSettingsResolver {
         return source.get(name)
                 .filter(value -> !value.isBlank())
                 .orElseThrow(() -> new CommandFailure(
-                        name + " is not set: use --data DIR, or --profile NAME after `anvil configure`, or set it"));
+                        name + " is not set: use --data DIR, or --profile NAME after `anvil login`, or set it"));
     }
 }

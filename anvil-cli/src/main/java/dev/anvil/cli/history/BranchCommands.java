@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
 /** The commands for branches. */
 @Command(
         name = "branch",
-        aliases = "branches",
-        description = "Create writable copies of a bucket without copying bytes, and list and delete them.")
+        subcommands = MergeCommand.class,
+        description = "Create writable copies of a bucket without copying bytes, and merge their changes back.")
 public final class BranchCommands {
     @Command(
             name = "create",
@@ -109,7 +109,7 @@ public final class BranchCommands {
                 + (!branch.hasExpires()
                         ? ""
                         : "; it is deleted at " + HistoryOutputFormatter.time(branch.getExpires()));
-        String review = "to review its changes: " + history.command("merge", branch.getName(), "--dry-run");
+        String review = "to review its changes: " + history.command("branch", "merge", branch.getName(), "--dry-run");
         BranchCredentials keys = created.getCredentials();
         if (!created.hasCredentials()) {
             return summary + "\n" + review;
@@ -133,7 +133,7 @@ public final class BranchCommands {
         return "export " + variable + "=" + ShellArgumentQuoter.of(value);
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the branches of a bucket.")
+    @Command(name = "list", description = "List the branches of a bucket.")
     int list(@Mixin HistoryCommandMixin history, @Mixin BucketParameter bucket) {
         List<Branch> branches = history.send(server -> server.listBranches(ListBranchesRequest.newBuilder()
                         .setBucket(bucket.name())
@@ -152,10 +152,7 @@ public final class BranchCommands {
         });
     }
 
-    @Command(
-            name = "delete",
-            aliases = "rm",
-            description = "Delete a branch. Changes that were not merged are deleted for good.")
+    @Command(name = "delete", description = "Delete a branch. Changes that were not merged are deleted for good.")
     int delete(
             @Mixin HistoryCommandMixin history,
             @Parameters(
@@ -183,7 +180,7 @@ public final class BranchCommands {
         return objects == 0
                 ? ""
                 : "This discards the unmerged changes of " + HumanReadableText.count(objects, "object")
-                        + " for good.\nTo list them: " + history.command("merge", name, "--dry-run");
+                        + " for good.\nTo list them: " + history.command("branch", "merge", name, "--dry-run");
     }
 
     static Branch find(HistoryServiceBlockingStub server, String name) {

@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  anvil diff photos photos-test",
+            "  anvil diff photos@before-import photos",
             "  anvil diff 'photos@2h ago' photos --prefix 2026/"
         })
 public final class BucketDiffCommand implements Callable<Integer> {

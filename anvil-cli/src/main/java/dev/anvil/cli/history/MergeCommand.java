@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Publish the changes of a branch in the bucket from which it was created, all at the same moment.",
         footer = {"", "A conflict is a key that was changed in both. Then nothing changes, and the exit code is 1."})
-public final class MergeCommand implements Callable<Integer> {
+final class MergeCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();
 

@@ -10,7 +10,6 @@ import dev.anvil.api.v1.LockSnapshotRequest;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.api.v1.Snapshot;
 import dev.anvil.cli.argument.Expiry;
-import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.GatewayConnection;
@@ -19,7 +18,6 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
-import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,6 @@ import picocli.CommandLine.TypeConversionException;
 /** The commands for snapshots. */
 @Command(
         name = "snapshot",
-        aliases = "snapshots",
         description = "Keep the state of a bucket under a name: now, regularly, or locked against deletion.")
 public final class SnapshotCommands {
     private static final String LOCK_END = "a date such as 2027-01-31 (UTC), or a duration such as 30d";
@@ -85,7 +82,7 @@ public final class SnapshotCommands {
         return lock.at().orElseThrow(() -> new CommandFailure("a lock needs an end: give " + LOCK_END));
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the snapshots of a bucket, the newest first.")
+    @Command(name = "list", description = "List the snapshots of a bucket, the newest first.")
     int list(@Mixin HistoryCommandMixin history, @Mixin BucketParameter bucket) {
         List<Snapshot> snapshots = history.send(server -> server.listSnapshots(ListSnapshotsRequest.newBuilder()
                         .setBucket(bucket.name())
@@ -107,7 +104,6 @@ public final class SnapshotCommands {
 
     @Command(
             name = "delete",
-            aliases = "rm",
             description = "Delete a snapshot. Objects that only this snapshot has kept are deleted for good.")
     int delete(
             @Mixin HistoryCommandMixin history,
@@ -148,45 +144,7 @@ public final class SnapshotCommands {
                         + HumanReadableText.count(objects, "changed or deleted object")
                         + ". That state is lost, unless the history or another snapshot has it too."
                         + "\nTo list the changes: "
-                        + history.command("snapshot", "diff", bucket, name);
-    }
-
-    @Command(name = "diff", description = "List the objects that have changed since a snapshot, or between two.")
-    int diff(
-            @Mixin HistoryCommandMixin history,
-            @Mixin BucketParameter bucket,
-            @Parameters(
-                            index = "1",
-                            paramLabel = "FROM",
-                            converter = PointInTimeConverter.class,
-                            description = "A snapshot or a time.")
-                    PointInTime from,
-            @Parameters(
-                            index = "2",
-                            arity = "0..1",
-                            paramLabel = "TO",
-                            converter = PointInTimeConverter.class,
-                            description = "A snapshot or a time (default: the present).")
-                    @Nullable
-                    PointInTime to,
-            @Option(
-                            names = "--prefix",
-                            paramLabel = "PREFIX",
-                            defaultValue = "",
-                            description = "Compare only the objects with this prefix.")
-                    String prefix,
-            @Mixin DifferenceListMixin differences) {
-        return differences.show(
-                history,
-                server -> DifferencePages.of(
-                        server,
-                        DiffRequest.newBuilder()
-                                .setBucket(bucket.name())
-                                .setAt(from.toString())
-                                .setOtherBucket(bucket.name())
-                                .setOtherAt(to == null ? "" : to.toString())
-                                .setPrefix(prefix)
-                                .build()));
+                        + history.command("diff", bucket + "@" + name, bucket);
     }
 
     @Command(

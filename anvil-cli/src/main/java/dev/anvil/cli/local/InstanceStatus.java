@@ -4,8 +4,11 @@ import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.cli.output.RebalancingProgressFormatter;
 import dev.anvil.cli.output.RedundancyFormatter;
+import dev.anvil.cli.output.StandardStream;
 import dev.anvil.cli.output.Table;
+import dev.anvil.cli.output.TextStyle;
 import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,71 +119,115 @@ record InstanceStatus(
         if (!state.equals(InstanceStatusReader.READY)) {
             return 1;
         }
-        boolean isFine = redundancy != null
-                && redundancy.state() != RedundancyReport.State.COUNTING
-                && findings.stream().noneMatch(Finding::isProblem);
+        boolean isFine = knowsRedundancy() && findings.stream().noneMatch(Finding::isProblem);
         return check && !isFine ? NEEDS_ATTENTION : 0;
     }
 
-    /**
-     * @param withTasks whether to list the background tasks
-     * @param withMemory whether to list the memory for clients
-     */
-    String text(boolean withTasks, boolean withMemory) {
+    private boolean knowsRedundancy() {
+        return redundancy != null && redundancy.state() != RedundancyReport.State.COUNTING;
+    }
+
+    /** Begins with the verdict. Services, nodes and drives that are up are only listed if it is verbose. */
+    String text(boolean verbose) {
+        String verdict = "anvil in " + data + " is " + verdict() + "\n" + problems();
         if (services.isEmpty()) {
-            return "anvil in " + data + " is " + state + (running ? " (process " + pid + ")" : "")
-                    + warnings.stream().map(warning -> "\nWARNING  " + warning).collect(Collectors.joining());
+            return verdict;
         }
-        Table serviceTable = new Table("SERVICE", "ADDRESS", "STATE");
-        services.forEach(service -> serviceTable.row(service.name(), service.address(), service.state()));
-        Table nodeTable = new Table("NODE", "NAME", "STATE", "ROLES", "DRIVES", "USED", "FREE", "SINCE");
-        nodes.forEach(node -> nodeTable.row(
-                node.address(),
-                node.name(),
-                node.state(),
-                String.join(",", node.roles()),
-                node.drives().size(),
-                new HumanReadableBytes(node.usedBytes()),
-                new HumanReadableBytes(DriveSpace.of(List.of(node)).freeBytes()),
-                node.since()));
-        Table driveTable = new Table("DRIVE", "NODE", "STATE", "USED", "FREE");
-        drives.forEach(drive -> driveTable.row(
-                drive.path(),
-                drive.node(),
-                drive.state(),
-                new HumanReadableBytes(drive.usedBytes()),
-                new HumanReadableBytes(drive.freeBytes())));
-        Table summary = new Table("state", state + " (process " + pid + ")")
-                .row("data", data)
-                .row("endpoint", endpoint)
-                .row("s3", s3Endpoint)
-                .row("management", management)
-                .row("cluster", cluster)
-                .row("nodes", nodeCounts())
-                .row("region", region);
-        addSpace(summary);
+        List<Table> tables = new ArrayList<>(
+                List.of(summary(verbose), nodeTable(verbose), driveTable(verbose), serviceTable(verbose)));
+        if (verbose) {
+            tables.addAll(List.of(taskTable(), memoryTable()));
+        }
+        return verdict
+                + tables.stream()
+                        .filter(Table::hasRows)
+                        .map(table -> "\n" + table.render())
+                        .collect(Collectors.joining());
+    }
+
+    private String verdict() {
+        if (!state.equals(InstanceStatusReader.READY)) {
+            return state + (running ? " (process " + pid + ")" : "");
+        }
+        long problems = findings.stream().filter(Finding::isProblem).count() + warnings.size();
+        if (problems > 0) {
+            return "running, with " + HumanReadableText.count(problems, "warning");
+        }
+        return knowsRedundancy() ? "healthy" : "running, but its redundancy is not known";
+    }
+
+    private String problems() {
+        String warning = TextStyle.WARNING.on(StandardStream.OUT, "WARNING  ");
+        return Stream.concat(
+                        findings.stream()
+                                .filter(Finding::belongsInStatus)
+                                .map(finding -> (finding.isProblem() ? warning : "notice   ")
+                                        + HumanReadableText.escaped(finding.text())),
+                        warnings.stream().map(text -> warning + HumanReadableText.escaped(text)))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private Table summary(boolean verbose) {
+        Table summary = new Table("nodes", nodes.isEmpty() ? "unknown" : nodeCounts());
+        addSpace(summary, verbose);
         if (redundancy == null) {
             summary.row("redundancy", "unknown, because no gateway of this node can be asked");
         } else {
             RedundancyFormatter.addRows(redundancy, summary);
         }
-        summary.row("coder", withAdvice(coder));
         if (rebalancing != null) {
             summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
             RebalancingProgressFormatter.oldShards(rebalancing).ifPresent(note -> summary.row("note", note));
         }
-        findings.stream()
-                .filter(Finding::belongsInStatus)
-                .forEach(finding -> summary.row(finding.isProblem() ? "WARNING" : "notice", finding.text()));
-        warnings.forEach(warning -> summary.row("WARNING", warning));
-        List<Table> tables = new ArrayList<>(List.of(summary, serviceTable, nodeTable, driveTable));
-        if (withTasks) {
-            tables.add(taskTable());
+        if (!endpoint.isEmpty()) {
+            summary.row("S3 endpoint", s3Endpoint).row("API endpoint", endpoint);
         }
-        if (withMemory) {
-            tables.add(memoryTable());
+        summary.row("region", region);
+        if (verbose) {
+            summary.row("management", management)
+                    .row("cluster", cluster)
+                    .row("process", pid)
+                    .row("coder", withAdvice(coder));
         }
-        return tables.stream().map(Table::render).collect(Collectors.joining("\n"));
+        return summary;
+    }
+
+    private Table nodeTable(boolean all) {
+        Table table = new Table("NODE", "NAME", "STATE", "ROLES", "DRIVES", "USED", "FREE", "SINCE");
+        nodes.stream()
+                .filter(node -> all || node.state() != NodeInfo.State.UP)
+                .forEach(node -> table.row(
+                        node.address(),
+                        node.name(),
+                        node.state(),
+                        String.join(",", node.roles()),
+                        node.drives().size(),
+                        new HumanReadableBytes(node.usedBytes()),
+                        new HumanReadableBytes(DriveSpace.of(List.of(node)).freeBytes()),
+                        node.since()));
+        return table;
+    }
+
+    private Table driveTable(boolean all) {
+        Table table = new Table("DRIVE", "NODE", "STATE", "USED", "FREE");
+        drives.stream()
+                .filter(drive -> all || drive.state() != NodeInfo.State.UP)
+                .forEach(drive -> table.row(
+                        drive.path(),
+                        drive.node(),
+                        drive.state(),
+                        new HumanReadableBytes(drive.usedBytes()),
+                        new HumanReadableBytes(drive.freeBytes())));
+        return table;
+    }
+
+    private Table serviceTable(boolean all) {
+        Table table = new Table("SERVICE", "ADDRESS", "STATE");
+        services.stream()
+                .filter(service -> all || !service.state().equals("up"))
+                .forEach(service -> table.row(service.name(), service.address(), service.state()));
+        return table;
     }
 
     private Table taskTable() {
@@ -204,30 +252,33 @@ record InstanceStatus(
                 .collect(Collectors.joining(", "));
     }
 
-    private void addSpace(Table summary) {
+    private void addSpace(Table summary, boolean verbose) {
         if (space == null || use == null || redundancy == null) {
             summary.row("space", "unknown");
             return;
         }
-        long catalogue = redundancy.catalogue().stream()
-                .mapToLong(CatalogueServer::sizeBytes)
-                .sum();
         summary.row(
                         "space",
                         (new HumanReadableBytes(space.usedBytes()) + " used, "
                                         + new HumanReadableBytes(space.freeBytes()) + " free, which is room for "
                                         + SpaceFormatter.room(use) + ". " + SpaceFormatter.limits(use))
                                 .strip())
-                .row("  used by", SpaceFormatter.use(use))
-                .row(
-                        "  besides",
-                        new HumanReadableBytes(use.getIndexBytes()) + " indexes, "
-                                + new HumanReadableBytes(use.getPreparedBytes()) + " prepared for uploads, "
-                                + new HumanReadableBytes(catalogue)
-                                + " in each copy of the catalogue"
-                                + (use.hasLogBytes()
-                                        ? ", " + new HumanReadableBytes(use.getLogBytes()) + " in its write-ahead log"
-                                        : ""));
+                .row("  used by", SpaceFormatter.use(use));
+        if (!verbose) {
+            return;
+        }
+        long catalogue = redundancy.catalogue().stream()
+                .mapToLong(CatalogueServer::sizeBytes)
+                .sum();
+        summary.row(
+                "  besides",
+                new HumanReadableBytes(use.getIndexBytes()) + " indexes, "
+                        + new HumanReadableBytes(use.getPreparedBytes()) + " prepared for uploads, "
+                        + new HumanReadableBytes(catalogue)
+                        + " in each copy of the catalogue"
+                        + (use.hasLogBytes()
+                                ? ", " + new HumanReadableBytes(use.getLogBytes()) + " in its write-ahead log"
+                                : ""));
     }
 
     private static String withAdvice(String coder) {

@@ -9,17 +9,16 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "status",
-        description = "Show the state of an instance on this machine: services, ports, drives, redundancy.",
+        description = "Show whether the store on this machine is healthy, its space, and which failures it survives.",
         footer = {"", "Exit code 0 if it is ready, even if it is degraded (see --check), otherwise 1."})
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final DataFolderOption data = new DataFolderOption();
 
-    @Option(names = "--tasks", description = "Also list the background tasks of the node and its services.")
-    private boolean tasks;
-
-    @Option(names = "--memory", description = "Also list the memory that is used for clients, with its limits.")
-    private boolean memory;
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Also list all nodes and drives, and the services, background tasks and memory of this node.")
+    private boolean verbose;
 
     @Option(
             names = "--check",
@@ -42,7 +41,7 @@ public final class StatusCommand implements Callable<Integer> {
             output.show(answer, answer::text);
             return answer.canStop() ? 0 : InstanceStatus.NEEDS_ATTENTION;
         }
-        output.show(status, () -> status.text(tasks, memory));
+        output.show(status, () -> status.text(verbose));
         return status.exitCode(check);
     }
 }

@@ -9,7 +9,6 @@ import picocli.CommandLine.Option;
 /** Uploads, downloads, or copies on the server. */
 @Command(
         name = "cp",
-        aliases = "copy",
         description = "Upload, download or copy files, objects and folders.",
         footer = {
             "",

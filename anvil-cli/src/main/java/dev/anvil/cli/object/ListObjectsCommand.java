@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.Bucket;
 import dev.anvil.api.v1.ListObjectVersionsResponse;
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ObjectSummary;
@@ -11,6 +12,7 @@ import dev.anvil.cli.output.StandardStream;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.TextStyle;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Listings;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.model.HumanReadableBytes;
@@ -28,7 +30,6 @@ import picocli.CommandLine.Parameters;
 /** Lists buckets, objects or versions. */
 @Command(
         name = "ls",
-        aliases = "list",
         description = "List buckets, or the objects in a folder.",
         footer = {"", "Examples:", "  anvil ls", "  anvil ls photos/2026", "  anvil ls --versions photos/cat.jpg"})
 public final class ListObjectsCommand implements Callable<Integer> {
@@ -79,7 +80,7 @@ public final class ListObjectsCommand implements Callable<Integer> {
     public Integer call() {
         ObjectReference prefix = location;
         if (prefix == null) {
-            return BucketCommands.list(connection, output, "");
+            return listBuckets();
         }
         try (GatewayConnection server = connection.open()) {
             if (versions) {
@@ -91,6 +92,22 @@ public final class ListObjectsCommand implements Callable<Integer> {
                 output.show(listing, () -> text(listing));
             }
         }
+        return 0;
+    }
+
+    private int listBuckets() {
+        List<Bucket> buckets;
+        try (GatewayConnection server = connection.open()) {
+            buckets = Listings.ownBuckets(server.buckets(), "").toList();
+        }
+        output.show(buckets, () -> {
+            Table table = new Table("NAME", "REGION", "CREATED");
+            buckets.forEach(bucket -> table.row(
+                    TextStyle.FOLDER.cell(bucket.getName()),
+                    bucket.getRegion(),
+                    HumanReadableText.localTime(MessageTimes.instant(bucket.getCreated()))));
+            return buckets.isEmpty() ? "no buckets; create one with `anvil mb NAME`" : table.render();
+        });
         return 0;
     }
 

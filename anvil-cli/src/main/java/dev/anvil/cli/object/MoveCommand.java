@@ -8,7 +8,6 @@ import picocli.CommandLine.Option;
 /** Copies, and then deletes the source. */
 @Command(
         name = "mv",
-        aliases = "move",
         description = "Move or rename files, objects and folders.",
         footer = {
             "",

@@ -1,25 +1,12 @@
 package dev.anvil.cli.object;
 
 import dev.anvil.cli.history.PurgeObjectCommand;
-import dev.anvil.cli.history.UndeleteObjectsCommand;
 import picocli.CommandLine.Command;
 
 /** The command group for objects. */
 @Command(
         name = "object",
-        aliases = "objects",
-        description = "All commands for objects, also head, undelete and purge.",
-        subcommands = {
-            PutObjectCommand.class,
-            GetObjectCommand.class,
-            CopyCommand.class,
-            MoveCommand.class,
-            SyncCommand.class,
-            ShareCommand.class,
-            ListObjectsCommand.class,
-            HeadObjectCommand.class,
-            RemoveObjectsCommand.class,
-            UndeleteObjectsCommand.class,
-            PurgeObjectCommand.class
-        })
+        description = "Show the metadata of an object, or erase it with its history.",
+        footer = {"", "`anvil ls`, `anvil cp` and `anvil rm` list, transfer and delete objects."},
+        subcommands = {HeadObjectCommand.class, PurgeObjectCommand.class})
 public final class ObjectCommands {}

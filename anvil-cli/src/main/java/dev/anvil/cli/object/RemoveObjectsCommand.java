@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** Deletes objects, versions and folders. */
 @Command(
         name = "rm",
-        aliases = "delete",
         description = "Delete objects and folders.",
         footer = {
             "",

@@ -45,7 +45,7 @@ sealed interface TransferLocation {
         }
     }
 
-    static TransferLocation local(String text) {
+    private static TransferLocation local(String text) {
         if (text.isEmpty()) {
             // Java would use the current folder, and the cause is usually a variable that is not set.
             throw new TypeConversionException("the path is empty");

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What cp, mv, sync, put and get share: the options of transfers, the connection, the progress and the report. */
+/** What cp, mv and sync share: the options of transfers, the connection, the progress and the report. */
 final class TransferMixin {
     private static final int MAX_PARALLEL = 32;
 

@@ -53,6 +53,10 @@ public final class Table {
         return (text.equals("WARNING") ? TextStyle.WARNING : style).cell(text);
     }
 
+    public boolean hasRows() {
+        return lines.size() > 1;
+    }
+
     public String render() {
         return render(StandardStream.OUT.hasColours());
     }

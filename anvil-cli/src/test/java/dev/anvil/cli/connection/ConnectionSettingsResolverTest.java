@@ -117,9 +117,9 @@ class ConnectionSettingsResolverTest {
     void errorNamesTheMissingSettingAndTheRemedy() {
         assertThatThrownBy(() -> search().find(null, null, null, null))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContainingAll("--data", "anvil configure", "ANVIL_ENDPOINT");
+                .hasMessageContainingAll("--data", "anvil login", "ANVIL_ENDPOINT");
         assertThatThrownBy(() -> search().find(null, "work", null, null))
-                .hasMessageContaining("anvil configure --profile work");
+                .hasMessageContaining("anvil login --profile work");
         assertThatThrownBy(() -> search().find(home.resolve("none"), null, null, null))
                 .hasMessageContaining("anvil up --data");
         environment.put("ANVIL_ENDPOINT", "h:1");

@@ -30,7 +30,7 @@ class InstanceStatusTest {
 
     @Test
     void showsSpaceRedundancyAndTheFolderOfAFailedDrive() {
-        assertThat(instance().text(false, false))
+        assertThat(instance().text(false))
                 .contains(
                         "1.0 KiB used, 3.0 MiB free, which is room for 1.0 MiB of objects above 257 KiB",
                         "or 512.0 KiB of objects up to 64 KiB")
@@ -65,22 +65,32 @@ class InstanceStatusTest {
     }
 
     @Test
-    void listsBackgroundTasksOnRequest() {
-        InstanceStatus status = instance();
-        assertThat(status.text(true, false)).containsPattern("upkeep +metadata +every 60.0 s");
-        assertThat(status.text(false, false)).doesNotContain("upkeep");
+    void beginsWithTheVerdictAndTheProblems() {
+        assertThat(instance().text(false).lines())
+                .startsWith(
+                        "anvil in ./anvil-data is running, with 1 warning",
+                        "WARNING  30 objects are being repaired. Wait.");
+        assertThat(with(new Finding(Kind.NO_BACKUP, Severity.INFO, "No backup", ""))
+                        .text(false)
+                        .lines())
+                .startsWith("anvil in ./anvil-data is healthy", "");
+        assertThat(InstanceStatus.stopped("./anvil-data").text(false)).isEqualTo("anvil in ./anvil-data is stopped\n");
     }
 
     @Test
-    void listsTheMemoryForClientsOnRequest() {
-        InstanceStatus status = instance();
-        assertThat(status.text(false, true)).containsPattern("grpc-calls +heap +1.0 KiB +9.0 MiB");
-        assertThat(status.text(false, false)).doesNotContain("grpc-calls");
+    void showsInternalsOnlyOnRequest() {
+        assertThat(instance().text(true).replaceAll(" +", " "))
+                .contains(
+                        "upkeep metadata every 60.0 s",
+                        "grpc-calls heap 1.0 KiB 9.0 MiB",
+                        "coder ISA-L",
+                        "gateway 127.0.0.1:50051 up");
+        assertThat(instance().text(false)).doesNotContain("upkeep", "grpc-calls", "coder", "SERVICE");
     }
 
     @Test
     void showsTheRepairTheCatalogueAndTheWarnings() {
-        assertThat(instance().text(false, false).replaceAll(" +", " "))
+        assertThat(instance().text(false).replaceAll(" +", " "))
                 .contains(
                         "degraded 30 objects with 2.0 KiB",
                         "repair 25 % of 40 objects, done in about 5 min",
@@ -130,7 +140,7 @@ class InstanceStatusTest {
                 "http://127.0.0.1:20052",
                 "local",
                 "",
-                List.of(new InstanceStatus.Service("gateway", "127.0.0.1:50051", "ready")),
+                List.of(new InstanceStatus.Service("gateway", "127.0.0.1:50051", "up")),
                 List.of(new InstanceStatus.BackgroundTaskStatus("metadata", "upkeep", "every 60.0 s")),
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),

@@ -3,7 +3,7 @@ package dev.anvil.status;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.redundancy.CatalogueServer;
 
-/** Describes a server of the catalogue or a standby in one line, as a start and {@code anvil status} show them. */
+/** Describes a server of the catalogue or a standby in one line, as {@code anvil status} shows them. */
 public final class CatalogueFormatter {
     private CatalogueFormatter() {}
 

@@ -162,7 +162,7 @@ public final class BackupCommands {
                 : "Its file is intact, but it could not be tested by a restore.";
     }
 
-    @Command(name = "list", aliases = "ls", description = "List the backups, and whether the drives have their shards.")
+    @Command(name = "list", description = "List the backups, and whether the drives have their shards.")
     static final class ListAll extends Subcommand {
         @Option(names = "--from", paramLabel = "PLACE", description = "A folder or a bucket (default: all known ones).")
         private @Nullable String from;
@@ -280,7 +280,7 @@ public final class BackupCommands {
         }
     }
 
-    @Command(name = "delete", aliases = "rm", description = "Delete a backup, and the shards that only it has kept.")
+    @Command(name = "delete", description = "Delete a backup, and the shards that only it has kept.")
     static final class Delete extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The backup, as `anvil backup list` shows it.")
         private String name = "";

@@ -65,13 +65,15 @@ public final class DatabaseWiring {
             throws IOException, InterruptedException {
         Optional<String> address =
                 settings.network().map(_ -> settings.nodeAddress().orElseThrow().toString());
-        return InstanceDatabases.start(
+        InstanceDatabases databases = InstanceDatabases.start(
                 options(settings),
                 secrets,
                 new Network(address, network.channels(), network.server()),
                 progress::print,
                 requireUnusedDrives,
                 afterMove);
+        progress.printIfVerbose("PostgreSQL");
+        return databases;
     }
 
     private record Network(Optional<String> address, ServiceChannelFactory channels, InterNodeGrpcServer server)

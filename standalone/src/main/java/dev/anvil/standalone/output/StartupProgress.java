@@ -6,10 +6,22 @@ import java.util.Locale;
 /** Prints the steps of the start with the elapsed time. */
 public final class StartupProgress {
     private final PrintStream out;
+    private final boolean verbose;
     private final long startNanos = System.nanoTime();
 
     public StartupProgress(PrintStream out) {
+        this(out, false);
+    }
+
+    public StartupProgress(PrintStream out, boolean verbose) {
         this.out = out;
+        this.verbose = verbose;
+    }
+
+    public void printIfVerbose(String step) {
+        if (verbose) {
+            print(step);
+        }
     }
 
     public synchronized void print(String step) {

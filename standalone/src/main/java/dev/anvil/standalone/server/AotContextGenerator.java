@@ -73,6 +73,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         InstanceLaunch launch = new InstanceLaunch(
                 false,
                 false,
+                false,
                 Optional.empty(),
                 new SelfLauncher(AotContextGenerator.class),
                 (_, _, _) -> {},

@@ -154,7 +154,7 @@ final class InstanceConfiguration {
                 showEncryptionKey(showSecret);
             }
             new ReadyMessage(settings, key, showSecret, launch.showsLink(key), console.address(), services.redundancy())
-                    .print(System.out);
+                    .print(System.out, launch.verbose());
             if (!launch.detached()) {
                 log.showOnTerminal();
             }

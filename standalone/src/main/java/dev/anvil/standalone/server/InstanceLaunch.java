@@ -12,6 +12,7 @@ import java.util.function.Consumer;
  *
  * @param detached whether the output is a file, which another process shows
  * @param inTerminal whether a person reads the output in a terminal
+ * @param verbose whether the output includes the start of each service and the internal addresses
  * @param lastExit the exit code of the crashed process that this one replaces
  * @param program starts the process of the console
  * @param temporaryFolder deletes the folder of an ephemeral store after the stop
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 public record InstanceLaunch(
         boolean detached,
         boolean inTerminal,
+        boolean verbose,
         Optional<String> lastExit,
         SelfLauncher program,
         BeforeReady beforeReady,

@@ -61,7 +61,7 @@ public final class InstanceLifecycle {
     private final ReadyFiles readyFiles;
     private final HeapDumps dumps;
     private final PrintStream out = System.out;
-    private final StartupProgress progress = new StartupProgress(out);
+    private final StartupProgress progress;
 
     /** Null until the beans exist. Guarded by this, like the next field. */
     private @Nullable InstanceContext context;
@@ -71,6 +71,7 @@ public final class InstanceLifecycle {
     public InstanceLifecycle(UpSettings settings, InstanceLaunch launch) {
         this.requestedSettings = settings;
         this.launch = launch;
+        this.progress = new StartupProgress(out, launch.verbose());
         this.folder = settings.folder();
         this.readyFiles = new ReadyFiles(folder);
         this.dumps = new HeapDumps(folder.dumps());

@@ -143,7 +143,7 @@ public final class ServiceConfiguration {
             }
             RunningService started = launch(service, ownProperties.get());
             services.add(service, started);
-            progress.print(service.label());
+            progress.printIfVerbose(service.label());
             return started;
         });
     }

@@ -23,6 +23,7 @@ class ReadyMessageTest {
                 .map(name -> new Disk(name, false))
                 .toList();
 
-        assertThat(ReadyMessage.adviceForArray(disks).contains("--drives 1")).isEqualTo(advised);
+        assertThat(ReadyMessage.adviceForArray(disks).orElse("").contains("--drives 1"))
+                .isEqualTo(advised);
     }
 }

@@ -231,7 +231,7 @@ class AllInOneIT extends EndToEndChecks {
                 StallingRelay relay = new StallingRelay(suite.apiEndpoint().getPort())) {
             s3.createBucket(b -> b.bucket("killed-put"));
             List<String> put =
-                    List.of("object", "put", file.toString(), "killed-put/k", "--part-size", "5MiB", "--parallel", "2");
+                    List.of("cp", file.toString(), "s3://killed-put/k", "--part-size", "5MiB", "--parallel", "2");
             relay.stallAfter(parts * part / 2);
             killWhenStalled(relay, put);
             String upload = s3.listMultipartUploads(b -> b.bucket("killed-put"))
@@ -262,7 +262,7 @@ class AllInOneIT extends EndToEndChecks {
             s3.createBucket(b -> b.bucket("killed-get"));
             s3.putObject(b -> b.bucket("killed-get").key("k"), RequestBody.fromFile(file));
             List<String> get =
-                    List.of("object", "get", "killed-get/k", to.resolve("k").toString());
+                    List.of("cp", "s3://killed-get/k", to.resolve("k").toString());
             relay.stallAfter(size / 2);
             killWhenStalled(relay, get);
             assertThat(to.resolve("k")).doesNotExist();

@@ -115,7 +115,7 @@ class JoinIT {
             try {
                 follow(machines, 0, "./anvil up");
                 follow(machines, 0, "./anvil mb");
-                anvil(machines, 0, "object", "put", object.toString(), "shared/object")
+                anvil(machines, 0, "cp", object.toString(), "s3://shared/object")
                         .succeeded();
                 String invitation = invite(machines);
 
@@ -130,13 +130,11 @@ class JoinIT {
                         .doesNotContain("mb first");
                 assertThat(anvil(machines, 1, "join", invitation).output()).contains("already contains a node");
                 assertThat(follow(machines, 1, "./anvil cp s3://shared/a.txt")).contains("written on A");
-                anvil(machines, 1, "object", "get", "shared/object", copy.toString())
-                        .succeeded();
+                anvil(machines, 1, "cp", "s3://shared/object", copy.toString()).succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
-                anvil(machines, 1, "object", "put", object.toString(), "shared/second")
+                anvil(machines, 1, "cp", object.toString(), "s3://shared/second")
                         .succeeded();
-                anvil(machines, 0, "object", "get", "shared/second", copy.toString())
-                        .succeeded();
+                anvil(machines, 0, "cp", "s3://shared/second", copy.toString()).succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
 
                 Tool.Outcome drain = anvil(machines, 0, "admin", "nodes", "drain", "second", "--wait");
@@ -236,10 +234,9 @@ class JoinIT {
                         .hasSameTextualContentAs(Path.of(data(0), "databases.env"));
 
                 anvil(machines, 0, "down").succeeded();
-                anvil(machines, 1, "object", "put", object.toString(), "shared/object")
+                anvil(machines, 1, "cp", object.toString(), "s3://shared/object")
                         .succeeded();
-                anvil(machines, 2, "object", "get", "shared/object", copy.toString())
-                        .succeeded();
+                anvil(machines, 2, "cp", "s3://shared/object", copy.toString()).succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
                 assertThat(anvil(machines, 2, "admin", "audit").succeeded().output())
                         .contains("node.invite", "node.join");

@@ -125,7 +125,7 @@ class MonitoringIT {
             }
         }
         // The command uses gRPC.
-        assertThat(suite.anvil("bucket", "list").status()).isZero();
+        assertThat(suite.anvil("ls").status()).isZero();
         String bucket = "watched-" + round;
         try (S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket(bucket));

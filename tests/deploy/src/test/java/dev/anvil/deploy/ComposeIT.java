@@ -140,7 +140,7 @@ class ComposeIT {
                 hosts.add(answeringGateway(ports));
                 return hosts.size() == 4;
             });
-            assertThat(anvil(ports, CLUSTER_KEYS, "object", "get", "first/hello", "-"))
+            assertThat(anvil(ports, CLUSTER_KEYS, "cp", "s3://first/hello", "-"))
                     .contains(OBJECT);
         }
     }
@@ -213,8 +213,7 @@ class ComposeIT {
                 assertThat(nodes).contains(subnet + "11", subnet + "12");
                 assertThat(nodes.split("\"driveId\"", -1)).as(nodes).hasSize(1 + 2 * DRIVES);
                 putAndGet(second, keys, "after");
-                assertThat(anvil(first, keys, "object", "get", "after/hello", "-"))
-                        .contains(OBJECT);
+                assertThat(anvil(first, keys, "cp", "s3://after/hello", "-")).contains(OBJECT);
             }
         }
     }
@@ -277,8 +276,8 @@ class ComposeIT {
         Path file = folder.resolve("object");
         Files.writeString(file, OBJECT);
         anvil(ports, keys, "mb", bucket);
-        anvil(ports, keys, "object", "put", file.toString(), bucket + "/hello");
-        assertThat(anvil(ports, keys, "object", "get", bucket + "/hello", "-")).contains(OBJECT);
+        anvil(ports, keys, "cp", file.toString(), "s3://" + bucket + "/hello");
+        assertThat(anvil(ports, keys, "cp", "s3://" + bucket + "/hello", "-")).contains(OBJECT);
     }
 
     private static long upWith(String role, GatewayPorts ports, Keys keys) throws IOException, InterruptedException {

@@ -91,11 +91,11 @@ class ImagesIT {
             assertThat(inContainer("id -u").strip()).isEqualTo("10001");
             assertThat(inContainer("cat /data/anvil.env"))
                     .contains("AWS_ACCESS_KEY_ID=minioadmin", "AWS_SECRET_ACCESS_KEY=minio-secret");
-            inContainer("mc ready local && echo hello | anvil object put - photos/hello");
-            assertThat(inContainer("anvil object get photos/hello -")).contains("hello");
-            assertThat(inContainer("echo hello | anvil object put - photos/$(printf '\\303\\244') && anvil ls photos"))
+            inContainer("mc ready local && echo hello | anvil cp - s3://photos/hello");
+            assertThat(inContainer("anvil cp s3://photos/hello -")).contains("hello");
+            assertThat(inContainer("echo hello | anvil cp - s3://photos/$(printf '\\303\\244') && anvil ls photos"))
                     .contains("ä");
-            assertThat(inContainer("anvil status")).containsPattern("coder +isa-l");
+            assertThat(inContainer("anvil status --verbose")).containsPattern("coder +isa-l");
             await(CONTAINER, "curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in");
             assertThat(logs(CONTAINER)).doesNotContain("not found", "is not restarted");
             // Without systemd podman does not execute health checks.
@@ -120,7 +120,7 @@ class ImagesIT {
                 "--ephemeral");
         try {
             await(CONTAINER, "curl -fsS http://127.0.0.1:9000/ready && cat /tmp/anvil-ephemeral-*/*/anvil.env");
-            inContainer("echo hello | anvil object put - photos/hello");
+            inContainer("echo hello | anvil cp - s3://photos/hello");
             assertThat(inContainer("anvil status")).contains("keeps nothing");
         } finally {
             podman("rm", "-f", "-v", CONTAINER);
@@ -166,8 +166,8 @@ class ImagesIT {
             assertThat(exec(database, """
                             export ANVIL_ENDPOINT=http://127.0.0.1:50051 AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
                             unset ANVIL_DATA
-                            anvil mb photos && seq 100000 | anvil object put - photos/numbers \\
-                                && anvil object get photos/numbers - | tail -1""".formatted(KEY_ID, SECRET_KEY))).contains("100000");
+                            anvil mb photos && seq 100000 | anvil cp - s3://photos/numbers \\
+                                && anvil cp s3://photos/numbers - | tail -1""".formatted(KEY_ID, SECRET_KEY))).contains("100000");
         } finally {
             podman("rm", "-f", "-v", "--depend", "--time=0", database);
         }
@@ -180,7 +180,7 @@ class ImagesIT {
         try {
             node(1, "-d", "--env=ANVIL_NETWORK=10.91.8.11", IMAGE);
             awaitStart(nodeName(1));
-            exec(nodeName(1), "anvil mb photos && echo hello | anvil object put - photos/hello");
+            exec(nodeName(1), "anvil mb photos && echo hello | anvil cp - s3://photos/hello");
             String token = exec(nodeName(1), "anvil admin nodes invite | sed -n 's/^ *anvil join //p'")
                     .strip();
 
@@ -188,7 +188,7 @@ class ImagesIT {
             node(2, "-d", IMAGE);
             awaitStart(nodeName(2));
 
-            assertThat(exec(nodeName(2), "anvil object get photos/hello -")).contains("hello");
+            assertThat(exec(nodeName(2), "anvil cp s3://photos/hello -")).contains("hello");
             assertThat(exec(nodeName(1), "anvil admin nodes list")).contains("10.91.8.11:50051", "10.91.8.12:50051");
         } finally {
             podman("rm", "-f", nodeName(1), nodeName(2));
@@ -245,7 +245,7 @@ class ImagesIT {
                     IMAGE);
             awaitStart(CONTAINER);
             assertThat(inContainer("cat /proc/$(cat /data/anvil.pid)/cmdline")).contains("TieredStopAtLevel");
-            inContainer("mc ready local && anvil config check && echo hello | anvil object put - homepage/hello");
+            inContainer("mc ready local && anvil config check && echo hello | anvil cp - s3://homepage/hello");
             assertThat(inContainer("anvil rotate admin-key && anvil apply /anvil.yml && anvil export"))
                     .contains("id: shop-key");
             await(CONTAINER, curl + "9001/sign-in");

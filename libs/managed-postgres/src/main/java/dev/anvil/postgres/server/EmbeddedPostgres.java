@@ -123,7 +123,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
         settings.write();
         DurableFile.write(folder.port(), port + "\n");
         tools.start(START_TIMEOUT);
-        progress.accept("PostgreSQL on " + LOCALHOST + ":" + port);
         return new EmbeddedPostgres(tools, port, password, reserve, settings, full);
     }
 

@@ -197,10 +197,10 @@ public enum KnownMetric {
     CONSOLE_REQUESTS_TOTAL(CONSOLE, COUNTER, "Requests from browsers since the console last started"),
     MEMORY_ACCOUNT_USED_BYTES(ALL_SERVICES, GAUGE, """
             Memory that is kept for clients, by [account](../operations/security.md#memory). `anvil status
-            --memory` shows the same""", "account", "area"),
+            --verbose` shows the same""", "account", "area"),
     MEMORY_ACCOUNT_LIMIT_BYTES(ALL_SERVICES, GAUGE, "The limit of a memory account", "account", "area"),
     BACKGROUND_TASK_FAILING(ALL_SERVICES, GAUGE, """
-            1 if the last run of a background task failed. `anvil status --tasks` shows the reason""", "task"),
+            1 if the last run of a background task failed. `anvil status --verbose` shows the reason""", "task"),
     BACKGROUND_TASK_RUN_AGE_SECONDS(ALL_SERVICES, GAUGE, """
             How long the current run of a background task has lasted. 0 during a pause, and for a task that listens""", "task"),
     BACKGROUND_TASK_RUNS_TOTAL(ALL_SERVICES, COUNTER, "Runs of a background task", "task"),

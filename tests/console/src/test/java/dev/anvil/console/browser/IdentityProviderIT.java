@@ -158,7 +158,7 @@ class IdentityProviderIT {
             // The provider recognises the browser from now on.
             login(store, clientSecret, console, "DISPLAY", ":0");
             assertThat(console.locator("body")).containsText("The sign-in is complete");
-            assertThat(anvil(store, clientSecret, "bucket", "ls")).contains("of-the-staff");
+            assertThat(anvil(store, clientSecret, "ls")).contains("of-the-staff");
             if (issuer.contains("/realms/")) {
                 login(store, clientSecret, console, "DISPLAY", "");
             }
