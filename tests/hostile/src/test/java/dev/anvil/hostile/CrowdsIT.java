@@ -451,6 +451,7 @@ class CrowdsIT {
     void requestsBeyondTheMemoryGetSlowDown() throws Exception {
         String request = get("anonymous", "large");
         AtomicLong refused = new AtomicLong();
+        AtomicLong steps = new AtomicLong();
         Semaphore starting = new Semaphore(500);
         CountDownLatch answered = new CountDownLatch(4_000);
         gather(4_000, _ -> {
@@ -465,10 +466,19 @@ class CrowdsIT {
                 }
                 while (served && !finish.await(1, TimeUnit.SECONDS)) {
                     client.read(STEP_BYTES);
+                    steps.incrementAndGet();
                 }
             }
         });
         awaitArrival(answered);
+        // Newcomers look for stalled downloads. The first ones still read what their sockets took before the crowd.
+        long end = steps.get() + 30 * (4_000 - refused.get());
+        await().atMost(Duration.ofMinutes(3)).until(() -> {
+            try (CrowdClient newcomer = connect()) {
+                newcomer.send(request).head();
+            }
+            return steps.get() > end;
+        });
         awaitParked(4_000 - refused.get());
         var _ = smallGet(10);
         disperse();

@@ -107,6 +107,7 @@ final class ClientChannel extends NioChannel {
                 + (holdsBuffers() ? TlsChannel.RECORD_BYTES : 0);
         charge(ConcurrencyLimits.connectionBytes(transport instanceof TlsChannel) + bytes);
         SlowTransferDetector begun = admission.transfer(connection::shutdown, new ConnectionCost(bytes, weight));
+        begun.setSocketBytes(socketBytes());
         transfer = begun;
         return begun;
     }
@@ -153,8 +154,15 @@ final class ClientChannel extends NioChannel {
     void limitSocketBuffer() throws IOException {
         if (!limited) {
             limited = true;
+            if (transfer instanceof SlowTransferDetector rate) {
+                rate.setSocketBytes(socketBytes());
+            }
             resizeIfLimited(LIMITED_SOCKET_BYTES);
         }
+    }
+
+    private long socketBytes() {
+        return limited ? 2L * LIMITED_SOCKET_BYTES : Admission.MAX_SOCKET_BYTES;
     }
 
     boolean isLimited() {
@@ -260,14 +268,23 @@ final class ClientChannel extends NioChannel {
         long start = System.nanoTime();
         readPermit.release();
         ready.drainPermits();
+        limitWait(nanos);
         registration.run();
         try {
             var _ = ready.tryAcquire(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for a client");
+        } finally {
+            limitWait(Long.MAX_VALUE);
         }
         return System.nanoTime() - start;
+    }
+
+    private void limitWait(long nanos) {
+        if (transfer instanceof SlowTransferDetector rate) {
+            rate.limitWait(nanos);
+        }
     }
 
     /** Tomcat also calls this without a socket, to prepare a closed channel for a reuse that is switched off. */

@@ -73,7 +73,7 @@ public final class Admission {
     private static final int MAX_PARKED_UPLOADS = 4_096;
 
     /** The default of Linux. */
-    private static final long MAX_SOCKET_BYTES = 4 << 20;
+    public static final long MAX_SOCKET_BYTES = 4 << 20;
 
     private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
     private static final long NOT_FULL = 0;

@@ -40,6 +40,8 @@ public final class SlowTransferDetector {
 
     private boolean waiting;
     private long countedUpTo;
+    private long countableNanos = Long.MAX_VALUE;
+    private long socketBytes;
     private volatile boolean responding;
     private volatile boolean evicted;
 
@@ -100,15 +102,33 @@ public final class SlowTransferDetector {
         countWait();
         for (int i = 0; i < leftNanos.length; i++) {
             MinRate rate = rate(i);
-            leftNanos[i] = Math.min(rate.grace().toNanos(), leftNanos[i] + rate.nanosFor(bytes));
+            long unseenBytes = responding && i == AbortThreshold.PARKED.ordinal() ? socketBytes : 0;
+            long most = Math.max(leftNanos[i], rate.grace().toNanos() + rate.nanosFor(unseenBytes));
+            leftNanos[i] = Math.min(most, leftNanos[i] + rate.nanosFor(bytes));
         }
+    }
+
+    /**
+     * A parked download gets the time to read what its socket holds. Its progress may not show earlier, because a
+     * socket accepts nothing after it was made smaller, or while the system is short of memory for TCP.
+     */
+    public synchronized void setSocketBytes(long bytes) {
+        socketBytes = bytes;
+    }
+
+    /** Counts at most this much more waiting. If a busy gateway overruns its own timeout, the client is not slow. */
+    public synchronized void limitWait(long nanos) {
+        countWait();
+        countableNanos = nanos;
     }
 
     private void countWait() {
         if (waiting) {
             long now = clock.getAsLong();
+            long waited = Math.clamp(countableNanos, 0, now - countedUpTo);
+            countableNanos -= waited;
             for (int i = 0; i < leftNanos.length; i++) {
-                leftNanos[i] -= now - countedUpTo;
+                leftNanos[i] -= waited;
             }
             countedUpTo = now;
         }

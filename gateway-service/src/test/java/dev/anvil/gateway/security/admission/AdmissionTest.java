@@ -574,6 +574,33 @@ class AdmissionTest {
     }
 
     @Test
+    void downloadIsNotStalledUntilItCouldHaveEmptiedItsSocket() {
+        var transfer = new SlowTransferDetector(MinRate.NONE, SlowTransferDetector.Connection.NONE, nanos::get);
+        transfer.responseStarted();
+        transfer.setSocketBytes(400 << 10);
+        transfer.addBytes(1 << 30);
+        transfer.setSocketBytes(1);
+        transfer.addBytes(1);
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(110));
+        assertThat(transfer.isBelow(AbortThreshold.PARKED)).isFalse();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
+        assertThat(transfer.isBelow(AbortThreshold.PARKED)).isTrue();
+    }
+
+    @Test
+    void waitThatTheGatewayEndsLateDoesNotCountAgainstTheClient() {
+        var transfer = new SlowTransferDetector(MinRate.NONE, SlowTransferDetector.Connection.NONE, nanos::get);
+        transfer.startWait();
+        transfer.limitWait(TimeUnit.SECONDS.toNanos(1));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(60));
+        transfer.limitWait(Long.MAX_VALUE);
+        assertThat(transfer.isBelow(AbortThreshold.ANONYMOUS)).isFalse();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+        assertThat(transfer.isBelow(AbortThreshold.ANONYMOUS)).isTrue();
+    }
+
+    @Test
     void slowTransferIsDetectedAfterAFastStart() {
         SlowTransferDetector transfer = new SlowTransferDetector(
                 new MinRate(1_000, Duration.ofSeconds(5)), SlowTransferDetector.Connection.NONE, nanos::get);
