@@ -71,13 +71,25 @@ class ScreenshotsIT {
     void documentation() {
         try (BrowserContext context = context(ColorScheme.LIGHT, false)) {
             Page page = context.newPage();
-            document("objects-selected", page, 680, "console-objects.png");
-            document("cluster", page, 840, "console-cluster.png");
+            document("objects-selected", page, 1280, 680, "console-objects.png");
+            document("cluster", page, 1280, 840, "console-cluster.png");
         }
     }
 
-    private static void document(String name, Page page, int height, String file) {
-        page.setViewportSize(1280, height);
+    /** The README shows its picture at half of the page's width, where the text of a wide window is too small. */
+    @Test
+    void readme() {
+        try (BrowserContext context = browser.newContext(new Browser.NewContextOptions()
+                .setBaseURL(store.console())
+                .setStorageState(session)
+                .setIsMobile(true)
+                .setDeviceScaleFactor(2))) {
+            document("activity", context.newPage(), 465, 328, "console-undo.png");
+        }
+    }
+
+    private static void document(String name, Page page, int width, int height, String file) {
+        page.setViewportSize(width, height);
         ConsolePage.ALL.stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
