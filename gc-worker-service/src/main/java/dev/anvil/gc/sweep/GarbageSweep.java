@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 /**
  * Deletes shards of one drive that the catalogue does not reference. The first pass compares summaries of ranges
  * (ADR 76), and usually finds no garbage. Otherwise, a second pass counts it, and a third one checks each shard again
- * and deletes it. All passes save their position.
+ * and deletes it. An interrupted count continues at its position, and interrupted deletions need a new count.
  *
  * <p>Nothing is deleted if too many old shards are unknown to the catalogue. This indicates that the catalogue has lost
  * rows, and clients cannot cause it (docs/adr/0022-a-sweep-stops-for-old-shards.md). Shards that repairs have
@@ -96,6 +96,13 @@ public final class GarbageSweep {
             this.drive = drive;
             this.lease = lease;
             AdvanceSweepResponse saved = advance(AdvanceSweepRequest.newBuilder());
+            SweepProgress earlier = saved.getProgress();
+            if (earlier.getDeleting()) {
+                // The catalogue may have lost rows since the count. Deleted shards have used up their allowance.
+                saved = advance(AdvanceSweepRequest.newBuilder()
+                        .setProgress(SweepProgress.newBuilder().setThorough(true))
+                        .setSettled(Math.min(earlier.getOldGarbage(), earlier.getAbandoned())));
+            }
             this.progress = saved.getProgress().toBuilder();
             if (saved.getAbandoned() > progress.getAbandoned()) {
                 // An abandoned shard has left the catalogue, but neither its drive nor a stored summary.

@@ -117,6 +117,23 @@ class GarbageSweepTest {
     }
 
     @Test
+    void countsAgainBeforeItContinuesInterruptedDeletions() {
+        referred(8);
+        orphans(50, Instant.ofEpochSecond(10));
+        scans.abandonedShards = 50;
+        assertThatThrownBy(() -> sweep.sweep(
+                        drive,
+                        () -> scans.sweeps.values().stream()
+                                .noneMatch(saved -> saved.getDeleting() && saved.getOldGarbage() >= 10)))
+                .isInstanceOf(LeaseLostException.class);
+        List<ShardId> left = List.copyOf(drives.on(drive));
+        catalogue.blobs.clear();
+
+        assertThatThrownBy(() -> sweep.sweep(drive, () -> true)).isInstanceOf(TooManyUnknownShardsException.class);
+        assertThat(drives.on(drive)).containsExactlyElementsOf(left);
+    }
+
+    @Test
     void stopsIfRepairsDoNotExplainTheGarbage() {
         orphans(54);
         scans.abandonedShards = 50;
