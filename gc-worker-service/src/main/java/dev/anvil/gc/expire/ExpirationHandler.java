@@ -153,7 +153,7 @@ final class ExpirationHandler implements TaskHandler {
                     lookUp(dueKeys);
                 }
             }
-            int aborted = abortUploads();
+            int aborted = rules.forUploads().rules().isEmpty() ? 0 : abortUploads();
             requireSameRules();
             return "the last run read " + read + " versions, and deleted " + deleted + " versions and " + aborted
                     + " incomplete uploads";
@@ -301,9 +301,11 @@ final class ExpirationHandler implements TaskHandler {
             return callOnce(() -> scans.advanceLifecycle(request.build()));
         }
 
+        /** Needs no saved position, because a repetition reads again only the uploads that are not due. */
         private int abortUploads() throws InterruptedException {
+            String uploadPrefix = rules.forUploads().commonPrefix();
             int aborted = 0;
-            UploadPage page = catalogue.uploads(bucket.id(), rules.commonPrefix(), "", "");
+            UploadPage page = catalogue.uploads(bucket.id(), uploadPrefix, "", "");
             while (true) {
                 requireSameRules();
                 for (UploadEntry entry : page.entries()) {
@@ -318,8 +320,7 @@ final class ExpirationHandler implements TaskHandler {
                     return aborted;
                 }
                 Thread.sleep(settings.pause());
-                page = catalogue.uploads(
-                        bucket.id(), rules.commonPrefix(), page.nextKeyMarker(), page.nextUploadMarker());
+                page = catalogue.uploads(bucket.id(), uploadPrefix, page.nextKeyMarker(), page.nextUploadMarker());
             }
         }
     }

@@ -30,10 +30,7 @@ public final class IdleCache<T> {
     }
 
     public T get(Object request, Supplier<T> poll) {
-        // A restored server uses the ids of transactions again.
-        String snapshot =
-                database.value(String.class, "select (pg_current_snapshot(), pg_postmaster_start_time())::text");
-        List<Object> key = List.of(request, snapshot);
+        List<Object> key = List.of(request, database.statement(CommitWatch::snapshot));
         Instant now = clock.instant();
         Entry<T> known = last;
         if (known != null

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.metadata.database.CommitWatch;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -26,6 +27,7 @@ final class TenantLimitSynchronizer {
 
     private final RegionalDatabase database;
     private final OwnedBucketRows owned;
+    private final CommitWatch commits = new CommitWatch();
 
     TenantLimitSynchronizer(RegionalDatabase database, OwnedBucketRows owned) {
         this.database = database;
@@ -33,6 +35,10 @@ final class TenantLimitSynchronizer {
     }
 
     void synchronize() {
+        commits.runIfChanged(List.of(owned.snapshot(), database.statement(CommitWatch::snapshot)), this::compareAll);
+    }
+
+    private void compareAll() {
         for (List<Stored> page = after(new UUID(0, 0));
                 !page.isEmpty();
                 page = after(page.getLast().id().value())) {

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.metrics;
 
+import dev.anvil.metadata.database.CommitWatch;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.ReportedUsageRows;
@@ -87,6 +88,8 @@ final class UsageMeters {
 
     @Bean
     BackgroundTask usageMeterUpdates(UsageMetricsSettings settings) {
-        return BackgroundTask.every(settings.pause(), "usage-meters", this::update);
+        CommitWatch commits = new CommitWatch();
+        return BackgroundTask.every(
+                settings.pause(), "usage-meters", () -> commits.runIfChanged(List.of(usage.snapshot()), this::update));
     }
 }

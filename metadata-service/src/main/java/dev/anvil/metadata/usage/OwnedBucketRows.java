@@ -1,5 +1,6 @@
 package dev.anvil.metadata.usage;
 
+import dev.anvil.metadata.database.CommitWatch;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.model.BucketId;
@@ -59,6 +60,10 @@ public final class OwnedBucketRows {
                                 row.getObject("max_history_seconds", Long.class),
                                 row.getObject("max_lock_seconds", Long.class)),
                         row.getBoolean("over_quota")));
+    }
+
+    public String snapshot() {
+        return CommitWatch.globalSnapshot(jdbc);
     }
 
     private <T> Map<BucketId, T> byBucket(String sql, Object parameter, RowMapper<T> value) {

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.usage;
 
+import dev.anvil.metadata.database.CommitWatch;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.model.BucketId;
@@ -20,6 +21,10 @@ public final class RegionalUsageStore {
 
     public RegionalUsageStore(RegionalDatabase database) {
         this.database = database;
+    }
+
+    String snapshot() {
+        return database.statement(CommitWatch::snapshot);
     }
 
     /** Returns the exact current usage of several buckets together. */

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.usage;
 
+import dev.anvil.metadata.database.CommitWatch;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.SequentialScanExecutor;
@@ -20,10 +21,15 @@ public final class ReportedUsageRows {
 
     private final JdbcClient jdbc;
     private final SequentialScanExecutor sequentialScans;
+    private final CommitWatch commits = new CommitWatch();
 
     public ReportedUsageRows(@Global JdbcClient jdbc, @Global SequentialScanExecutor sequentialScans) {
         this.jdbc = jdbc;
         this.sequentialScans = sequentialScans;
+    }
+
+    public String snapshot() {
+        return CommitWatch.globalSnapshot(jdbc);
     }
 
     public BucketUsage of(List<BucketId> buckets) {
@@ -94,6 +100,10 @@ public final class ReportedUsageRows {
 
     /** Reports the aggregated usage of a region. Unchanged rows are not even locked, which would be a write. */
     public void report(RegionalUsageStore region) {
+        commits.runIfChanged(List.of(snapshot(), region.snapshot()), () -> reportAll(region));
+    }
+
+    private void reportAll(RegionalUsageStore region) {
         UUID after = new UUID(0, 0);
         SequencedMap<UUID, BucketUsage> page;
         do {

@@ -29,6 +29,12 @@ public record LifecycleRules(List<LifecycleRule> rules) {
                 .toList());
     }
 
+    /** Returns the enabled rules that abort uploads. */
+    public LifecycleRules forUploads() {
+        return new LifecycleRules(
+                enabledRules().filter(rule -> rule.abortAfterDays() != null).toList());
+    }
+
     /** Returns the prefix that all enabled rules share. No rule applies to a key outside of it. */
     public String commonPrefix() {
         List<String> prefixes =
