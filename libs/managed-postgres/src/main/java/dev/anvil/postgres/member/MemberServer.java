@@ -184,7 +184,8 @@ final class MemberServer {
             needed = onPrimary.databaseBytes() + HEADROOM_BYTES;
         }
         FileStore disk = Files.getFileStore(folder.root());
-        if (mayDeleteData && disk.getUsableSpace() < needed) {
+        // The copy also receives the log that is written meanwhile, whose size is not known yet.
+        if (mayDeleteData && disk.getUsableSpace() < 2 * needed) {
             tools.folder().deleteData();
         }
         if (disk.getUsableSpace() < needed) {

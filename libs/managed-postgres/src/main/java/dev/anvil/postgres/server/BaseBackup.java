@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -63,8 +64,10 @@ public final class BaseBackup extends InputStream {
     /** Copies the running server into a new folder, with the log that makes the copy consistent. */
     static void copy(LocalServer server, Path target, Consumer<String> progress) throws IOException, SQLException {
         try (ControlSession session = new ControlSession(server)) {
-            CopyPacer pacer = new CopyPacer(
-                    session.databaseBytes(), session.keptLogBytes(), session::flushed, session::transactions, progress);
+            long totalBytes = session.databaseBytes();
+            long roomForLog =
+                    Math.min(session.keptLogBytes(), Files.getFileStore(target).getUsableSpace() - totalBytes);
+            CopyPacer pacer = new CopyPacer(totalBytes, roomForLog, session::flushed, session::transactions, progress);
             long began = System.nanoTime();
             run(
                     server,

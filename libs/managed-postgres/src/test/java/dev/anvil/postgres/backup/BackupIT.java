@@ -18,6 +18,7 @@ import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
 import dev.anvil.postgres.member.CatalogueTakeover;
 import dev.anvil.postgres.server.EmbeddedPostgres;
+import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.StandbySettings;
 import dev.anvil.runtime.database.SchemaMigrations;
 import dev.anvil.testkit.Level;
@@ -196,6 +197,25 @@ class BackupIT {
         assertThat(steps).anyMatch(step -> step.endsWith("B to copy"));
         assertThat(new DataFolder(new DataFolder(folder).backupTest()).postgres())
                 .doesNotExist();
+    }
+
+    @Test
+    void backupReadsThePrimaryIfAQueryOfItsCopyFails(@TempDir Path backups) throws Exception {
+        LocalServer primary = LocalServer.of(source).orElseThrow();
+        List<String> steps = new ArrayList<>();
+        var _ = primary.query("""
+                create function public.pg_size_bytes(text) returns bigint language sql as 'select 1 / 0';
+                alter database postgres set search_path = public, pg_catalog""");
+        try (BackupRows rows = BackupRows.open(source)) {
+            BackupRows.Row row = BackupCreator.create(
+                    environment(VARIABLES), source, rows, () -> new BackupFolder(backups), 1, steps::add);
+            rows.forget(row.name());
+
+            assertThat(row.tested()).isTrue();
+            assertThat(steps).anyMatch(step -> step.startsWith("the copy has failed"));
+        } finally {
+            var _ = primary.query("drop function public.pg_size_bytes; alter database postgres reset search_path");
+        }
     }
 
     @Test
