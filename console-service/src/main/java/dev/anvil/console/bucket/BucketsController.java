@@ -54,18 +54,15 @@ final class BucketsController {
     @ReservesMemory
     String buckets(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
         BucketServiceBlockingStub buckets = gateway.buckets(session);
-        // Some people may only read objects whose names they know.
-        List<Bucket> all = EmptyIfAccessDenied.get(
-                        () -> Listings.ownBuckets(buckets, "").toList())
-                .orElse(List.of());
         String query = q.strip().toLowerCase(Locale.ROOT);
-        model.addAttribute(
-                "buckets",
-                all.stream()
+        // Some people may only read objects whose names they know.
+        List<Bucket> shown = EmptyIfAccessDenied.get(() -> Listings.ownBuckets(buckets, "")
                         .filter(bucket -> bucket.getName().contains(query))
                         .limit(MAX_SHOWN)
-                        .toList());
-        Set<String> listed = all.stream().map(Bucket::getName).collect(Collectors.toSet());
+                        .toList())
+                .orElse(List.of());
+        model.addAttribute("buckets", shown);
+        Set<String> listed = shown.stream().map(Bucket::getName).collect(Collectors.toSet());
         model.addAttribute(
                 "folders",
                 buckets.listAllowedFolders(ListAllowedFoldersRequest.getDefaultInstance()).getFoldersList().stream()
@@ -73,7 +70,7 @@ final class BucketsController {
                         .filter(folder -> folder.getBucketName().contains(query))
                         .toList());
         model.addAttribute("q", q);
-        model.addAttribute("many", all.size() > MAX_WITHOUT_SEARCH);
+        model.addAttribute("many", !query.isEmpty() || shown.size() > MAX_WITHOUT_SEARCH);
         model.addAttribute("most", MAX_SHOWN);
         boolean mayCreate = EmptyIfAccessDenied.get(() -> buckets.listBuckets(
                                 ListBucketsRequest.newBuilder().setPageSize(1).build())
