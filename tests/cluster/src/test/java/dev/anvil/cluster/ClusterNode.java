@@ -1,5 +1,7 @@
 package dev.anvil.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.DriveShards;
@@ -99,8 +101,11 @@ final class ClusterNode implements Suite {
     void generateCatalogue(int objects) {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of(Checkout.anvil(), "bench", "size", "--objects=" + objects, "--fill=" + data));
-        System.out.println(
-                new Tool(Checkout.root(), Map.of()).run(command).succeeded().output());
+        ChildProcess generator = new Tool(Checkout.root(), Map.of()).start(command);
+        // The usual limit for a program is too short for millions of objects.
+        assertThat(generator.process().onExit().join().exitValue())
+                .as(generator::output)
+                .isZero();
     }
 
     /** Takes effect at the next start. */

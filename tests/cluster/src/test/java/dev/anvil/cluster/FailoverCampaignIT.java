@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -354,6 +355,9 @@ class FailoverCampaignIT {
 
                 requireAllChanges(load);
             }
+            if (large) {
+                measureCopy(cluster);
+            }
             assertThat(cluster.ask(
                                     "the sweep",
                                     node -> node.administration()
@@ -364,6 +368,41 @@ class FailoverCampaignIT {
                     .isFalse();
         }
         assertThat(wrongAnswers).isEmpty();
+    }
+
+    /** Prints the rate of clients while a member that has lost its data is copied, and before and after that. */
+    private static void measureCopy(JoinedCluster cluster) {
+        Machine primary = cluster.primary();
+        Machine member = cluster.except(primary).getFirst();
+        String created = member.catalogueCreated();
+        printRate("before the copy", primary, () -> {});
+        member.node().close();
+        member.deleteCatalogue();
+        // Without clients, much of the copy would be done by the time the node has started.
+        printRate("during the copy", primary, member::start);
+        System.out.println(primary.node().run("status").output());
+        cluster.awaitHealthy();
+        assertThat(member.catalogueCreated()).isNotEqualTo(created);
+        printRate("after the copy", primary, () -> {});
+    }
+
+    private static void printRate(String when, Machine machine, Runnable preparation) {
+        int rounds = 2_000;
+        try (S3Client s3 = machine.node().client();
+                ClientLoad load = ClientLoad.start(8, (client, round) -> {
+                    String key = when + "/" + client + "/" + round;
+                    s3.putObject(b -> b.bucket(HotKeys.BUCKET).key(key), RequestBody.fromBytes(new byte[4 << 10]));
+                    s3.getObjectAsBytes(b -> b.bucket(HotKeys.BUCKET).key(key));
+                })) {
+            preparation.run();
+            load.awaitRounds(rounds / 4);
+            long began = System.nanoTime();
+            load.awaitRounds(rounds);
+            System.out.printf(
+                    "%s %.1f puts with a get per second %s%n",
+                    Instant.now(), rounds * 1e9 / (System.nanoTime() - began), when);
+            assertThat(load.failures()).isEmpty();
+        }
     }
 
     private static void startFirstMachine(JoinedCluster cluster) {

@@ -100,6 +100,12 @@ final class Machine implements AutoCloseable {
                 .output();
     }
 
+    void deleteCatalogue() {
+        new Tool(Path.of("/"), Map.of())
+                .run("rm", "-r", node.data() + "/postgres/data")
+                .succeeded();
+    }
+
     /** Sends a signal to all processes of PostgreSQL. Those that have ended meanwhile are no error. */
     void signalPostgres(String signal) {
         String ids = postgres().stream().map(server -> " " + server.pid()).collect(Collectors.joining());

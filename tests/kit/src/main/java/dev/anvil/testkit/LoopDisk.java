@@ -50,6 +50,10 @@ public final class LoopDisk {
                         GENERATED_OBJECTS == 0 ? "anvil-test" : images.toString(),
                         images.toString())
                 .succeeded();
+        if (GENERATED_OBJECTS > 0) {
+            // Otherwise the namespaces of other nodes keep each mount, and its large image must be copied for the next.
+            TOOL.run("mount", "--make-shared", images.toString()).succeeded();
+        }
     }
 
     /** The kernel releases the images of loop devices in the background. */
