@@ -119,7 +119,7 @@ final class NodeCommands {
 
     @Command(
             name = "shards",
-            description = "Count the shards of objects on the drives of a node. Reads the metadata of every object.")
+            description = "Count the shards of objects on the drives of a node. In a large store, it is an estimate.")
     int shards(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) {
         return admin.run(
                 server -> server.nodes()

@@ -198,7 +198,7 @@ final class ClusterController {
         return "redirect:/admin/cluster";
     }
 
-    /** The shards on a node or a drive. Counting them reads the metadata of all objects, so pages ask for it rarely. */
+    /** The shards on a node or a drive. */
     @GetMapping("/admin/cluster/nodes/{node}/shards")
     String shards(
             @PathVariable String node,

@@ -65,8 +65,7 @@ final class DriveController {
     }
 
     /**
-     * The shards that are still to be restored. Counting them reads the metadata of all objects, so only the page of a
-     * missing drive asks for it. The parameters are those of {@link ProgressEstimate}.
+     * The shards that are still to be restored. The parameters are those of {@link ProgressEstimate}.
      */
     @GetMapping("/admin/cluster/drives/{id}/repair")
     String repair(

@@ -140,7 +140,7 @@ final class AdminBackendClients {
         return RebalancingCatalogueGrpc.newBlockingStub(metadata);
     }
 
-    /** Counting shards scans the whole catalogue, so it has a longer deadline. */
+    /** Counting shards reads the blobs that the census has not counted yet, so it has a longer deadline. */
     BlobCatalogueBlockingStub shardCounts() {
         return blobs().withInterceptors(new DeadlineClientInterceptor(SHARD_COUNT_DEADLINE));
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Limits the calls that make the catalogue read all blobs. Each role runs one at a time, so viewers cannot keep an
+ * Limits the calls that make the catalogue read many blobs. Each role runs one at a time, so viewers cannot keep an
  * administrator from a drain.
  */
 final class ScanLimiter {

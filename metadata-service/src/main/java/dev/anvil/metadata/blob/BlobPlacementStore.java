@@ -7,7 +7,6 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
 import dev.anvil.metadata.database.SqlValues;
-import dev.anvil.metadata.v1.MeasureBlobsResponse.Group;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.CatalogueStamp;
@@ -34,11 +33,8 @@ import org.jspecify.annotations.Nullable;
 @RegionalComponent
 public final class BlobPlacementStore {
     private static final int MAX_SHARDS = 10_000;
-    private static final int MAX_DRIVES = 1_000;
     private static final int MAX_BLOBS = 1_000;
     private static final int MAX_REPLACEMENTS = 64;
-    /** Few enough for one statement to stay far below its timeout. */
-    private static final int COUNTED_BLOBS_PER_STATEMENT = 50_000;
     /** Many readers may report the same damage. Reports within this time cause one repair. */
     private static final Duration DAMAGE_REPORT_INTERVAL = Duration.ofMinutes(10);
 
@@ -224,109 +220,6 @@ public final class BlobPlacementStore {
                             id, ShardPlacementCodec.slots(packed), ShardPlacementCodec.decode(id, packed));
                 })
                 .list());
-    }
-
-    /** The number of live blobs with a shard on each drive. Scans all blobs, which can take minutes. */
-    public List<Long> countShards(List<DriveId> drives) {
-        return countShards(drives, COUNTED_BLOBS_PER_STATEMENT);
-    }
-
-    List<Long> countShards(List<DriveId> drives, int blobsPerStatement) {
-        requireAtMost(MAX_DRIVES, drives.size(), "drives");
-        UUID[] ids = drives.stream().map(DriveId::value).toArray(UUID[]::new);
-        long[] counts = new long[ids.length];
-        UUID after = ids.length == 0 ? null : new UUID(0, 0);
-        while (after != null) {
-            after = addShardCounts(counts, ids, after, blobsPerStatement);
-        }
-        return Arrays.stream(counts).boxed().toList();
-    }
-
-    /** Counts the shards of the next blobs. Returns the last of these blobs, or null if no more follow. */
-    private @Nullable UUID addShardCounts(long[] counts, UUID[] drives, UUID after, int limit) {
-        List<ShardCount> page = database.statement(jdbc -> jdbc.sql("""
-                        with page as materialized (
-                            select blob_id, placement from blob
-                            where state = blob_live() and blob_id > :after order by blob_id limit :limit
-                        ), counted as (
-                            select drive_id, count(*) as blobs
-                            from page, lateral (select distinct drive_id from slots_of(blob_id, placement)) as slot
-                            group by drive_id
-                        )
-                        select coalesce(blobs, 0) as blobs,
-                            (select blob_id from page order by blob_id offset :limit - 1) as last
-                        from unnest(:drives::uuid[]) with ordinality as drive (id, place)
-                        left join counted on counted.drive_id = drive.id
-                        order by place""")
-                .param("after", after)
-                .param("limit", limit)
-                .param("drives", drives)
-                .query((row, _) -> new ShardCount(row.getLong("blobs"), row.getObject("last", UUID.class)))
-                .list());
-        for (int drive = 0; drive < counts.length; drive++) {
-            counts[drive] += page.get(drive).blobs();
-        }
-        return page.getFirst().last();
-    }
-
-    private record ShardCount(long blobs, @Nullable UUID last) {}
-
-    /** Adds up the live blobs that have a shard on any of the drives. */
-    public List<Group> measure(List<DriveId> drives, long smallBytes) {
-        return measure(drives, smallBytes, COUNTED_BLOBS_PER_STATEMENT);
-    }
-
-    List<Group> measure(List<DriveId> drives, long smallBytes, int blobsPerStatement) {
-        record Row(Group usage, @Nullable UUID last) {}
-        requireAtMost(MAX_DRIVES, drives.size(), "drives");
-        UUID[] ids = drives.stream().map(DriveId::value).toArray(UUID[]::new);
-        Map<List<Object>, Group> sums = new HashMap<>();
-        UUID after = new UUID(0, 0);
-        while (after != null) {
-            List<Row> page = database.list(
-                    (row, _) -> new Row(
-                            Group.newBuilder()
-                                    .setData(row.getInt("data"))
-                                    .setParity(row.getInt("parity"))
-                                    .setSmall(row.getBoolean("small"))
-                                    .setBlobs(row.getLong("blobs"))
-                                    .setBytes(row.getLong("bytes"))
-                                    .setBytesOnDrives(row.getLong("on_drives"))
-                                    .build(),
-                            row.getObject("last", UUID.class)),
-                    """
-                    with page as materialized (
-                        select blob_id, data, parity, length, (
-                            select count(*) from slots_of(blob_id, placement)
-                            where drive_id = any (?::uuid[])) as shards
-                        from blob where state = blob_live() and blob_id > ? order by blob_id limit ?)
-                    select data, parity, length <= ? as small, count(*) filter (where shards > 0) as blobs,
-                        sum(length) filter (where shards > 0) as bytes, sum(length / data * shards) as on_drives,
-                        (select blob_id from page order by blob_id offset ? - 1) as last
-                    from page group by 1, 2, 3""",
-                    ids,
-                    after,
-                    blobsPerStatement,
-                    smallBytes,
-                    blobsPerStatement);
-            page.stream()
-                    .map(Row::usage)
-                    .filter(usage -> usage.getBlobs() > 0)
-                    .forEach(usage -> sums.merge(
-                            List.of(usage.getData(), usage.getParity(), usage.getSmall()),
-                            usage,
-                            BlobPlacementStore::sum));
-            after = page.isEmpty() ? null : page.getFirst().last();
-        }
-        return List.copyOf(sums.values());
-    }
-
-    private static Group sum(Group a, Group b) {
-        return a.toBuilder()
-                .setBlobs(a.getBlobs() + b.getBlobs())
-                .setBytes(a.getBytes() + b.getBytes())
-                .setBytesOnDrives(a.getBytesOnDrives() + b.getBytesOnDrives())
-                .build();
     }
 
     /** Identifies this catalogue and its epoch. */

@@ -15,6 +15,7 @@ import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class BlobTally {
     private final Consumer<RepairWindow.Candidate> repairs;
     private final Map<Integer, BlobCount> groups = new TreeMap<>();
     private final Set<DriveId> neededDrives = new HashSet<>();
+    private final Map<DriveId, BlobCount> shardsByDrive = new HashMap<>();
     private int rows;
 
     /** @param repairs receives the blobs for which a repair could achieve something */
@@ -90,13 +92,14 @@ final class BlobTally {
         if (!row.getBoolean("live")) {
             return id;
         }
+        int needed = row.getShort("data");
+        long length = row.getLong("length");
         Array damaged = row.getArray("damaged_shards");
         Shards shards = examine(
                 new BlobId(id),
                 row.getBytes("placement"),
+                new BlobCount(1, length / needed),
                 damaged == null ? List.of() : List.of((UUID[]) damaged.getArray()));
-        int needed = row.getShort("data");
-        long length = row.getLong("length");
         Condition condition = condition(shards, needed);
         groups.merge(key(Tolerance.of(shards.intact(), needed), condition), new BlobCount(1, length), BlobCount::plus);
         // The reports that make a blob unreadable may be wrong, which a repair finds out.
@@ -115,13 +118,14 @@ final class BlobTally {
     /** @param lost the shards that were never written, or are on lost drives */
     private record Shards(List<DriveTopology.Member> intact, int damaged, int lost, int absent) {}
 
-    private Shards examine(BlobId blob, byte[] placement, List<UUID> damagedShards) {
+    private Shards examine(BlobId blob, byte[] placement, BlobCount oneShard, List<UUID> damagedShards) {
         int slots = ShardPlacementCodec.slots(placement);
         List<DriveTopology.Member> intact = new ArrayList<>(slots);
         int damaged = 0;
         int absent = 0;
         for (ShardPlacement shard : ShardPlacementCodec.decode(blob, placement).values()) {
             DriveId id = shard.drive();
+            shardsByDrive.merge(id, oneShard, BlobCount::plus);
             DriveTopology.Member drive = readable.get(id);
             if (drive == null) {
                 neededDrives.add(id);
@@ -185,6 +189,10 @@ final class BlobTally {
 
     Set<DriveId> neededDrives() {
         return neededDrives;
+    }
+
+    Map<DriveId, BlobCount> shardsByDrive() {
+        return shardsByDrive;
     }
 
     int rows() {

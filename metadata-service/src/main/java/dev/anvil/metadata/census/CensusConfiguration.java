@@ -15,9 +15,17 @@ class CensusConfiguration {
     /** Sufficient for the blobs that a busy region creates in the seconds until their range is settled. */
     private static final int MAX_ROWS_PER_ANSWER = 10 * RANGE_ROWS;
 
+    private static final int SAMPLED_RANGES = 16;
+    private static final int PAGE_ROWS = 2_000;
+
     @Bean
     CensusCounter censusCounter(RegionalDatabase database) {
         return new CensusCounter(database, RANGE_ROWS, Duration.ofSeconds(1));
+    }
+
+    @Bean
+    ShardCounter shardCounter(RegionalDatabase database) {
+        return new ShardCounter(database, SAMPLED_RANGES, PAGE_ROWS);
     }
 
     @Bean

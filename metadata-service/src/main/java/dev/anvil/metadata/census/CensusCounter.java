@@ -114,11 +114,13 @@ public final class CensusCounter {
                 topologies.id().equals(range.topology()) ? due.counted() : null,
                 range.now());
         Map<Integer, BlobCount> groups = tally.groups();
+        Map<DriveId, BlobCount> shards = tally.shardsByDrive();
         jdbc.sql("""
                         update census_range set
                             settled = :whole and last_id < :bound, row_count = case when last_id < :bound then :rows end,
                             topology = case when :whole then :topology end, counted = now(),
                             group_keys = :keys, group_blobs = :blobs, group_bytes = :bytes, degraded = :degraded,
+                            drive_ids = :drives, drive_shards = :shards, drive_bytes = :shardBytes,
                             needed_drives = :needed, repairs = :repairs, window_places = :places,
                             weakest_waiting = :weakest::integer
                         where after_id = :after""")
@@ -133,6 +135,13 @@ public final class CensusCounter {
                 .param(
                         "bytes",
                         groups.values().stream().mapToLong(BlobCount::bytes).toArray())
+                .param("drives", shards.keySet().stream().map(DriveId::value).toArray(UUID[]::new))
+                .param(
+                        "shards",
+                        shards.values().stream().mapToLong(BlobCount::blobs).toArray())
+                .param(
+                        "shardBytes",
+                        shards.values().stream().mapToLong(BlobCount::bytes).toArray())
                 .param("degraded", tally.blobs(condition -> condition != Condition.COMPLETE) > 0)
                 .param(
                         "needed",

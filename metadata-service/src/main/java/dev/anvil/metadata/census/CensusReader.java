@@ -33,7 +33,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 public final class CensusReader {
     /** The second condition matters after the clock was set back. */
-    private static final String SETTLED = "(settled and last_id < (select late_blob_bound(now())))";
+    static final String SETTLED = "(settled and last_id < (select late_blob_bound(now())))";
 
     /** An incomplete count is never rounded up to 100 %. */
     private static final double ALMOST_COUNTED = 0.99;

@@ -18,6 +18,7 @@ import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.blob.LockedDataFinder;
+import dev.anvil.metadata.census.ShardCounter;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueImplBase;
 import dev.anvil.metadata.v1.ClassifyShardsRequest;
@@ -72,6 +73,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     private static final int MAX_PLACEMENTS = 1_000;
 
     private final BlobPlacementStore blobs;
+    private final ShardCounter counter;
     private final BlobReferenceFinder referenceFinder;
     private final DeletionHalt deletionHalt;
     private final LockedDataFinder lockedData;
@@ -80,11 +82,13 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     /** @param audit present if this process also serves the global database */
     BlobCatalogueService(
             BlobPlacementStore blobs,
+            ShardCounter counter,
             BlobReferenceFinder referenceFinder,
             DeletionHalt deletionHalt,
             LockedDataFinder lockedData,
             Optional<AuditLog> audit) {
         this.blobs = blobs;
+        this.counter = counter;
         this.referenceFinder = referenceFinder;
         this.deletionHalt = deletionHalt;
         this.lockedData = lockedData;
@@ -285,7 +289,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     @Override
     public void countShards(CountShardsRequest request, StreamObserver<CountShardsResponse> observer) {
         respond(observer, () -> {
-            List<Long> counts = blobs.countShards(request.getDriveIdsList().stream()
+            List<Long> counts = counter.count(request.getDriveIdsList().stream()
                     .map(drive -> read(drive, DriveId::parse))
                     .toList());
             return CountShardsResponse.newBuilder().addAllCounts(counts).build();
@@ -299,7 +303,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
                     .map(drive -> read(drive, DriveId::parse))
                     .toList();
             return MeasureBlobsResponse.newBuilder()
-                    .addAllGroups(blobs.measure(drives, request.getSmallBytes()))
+                    .addAllGroups(counter.measure(drives, request.getSmallBytes()))
                     .build();
         });
     }

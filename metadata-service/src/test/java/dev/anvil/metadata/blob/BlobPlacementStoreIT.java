@@ -11,7 +11,6 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.upkeep.Upkeep;
-import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -188,37 +187,6 @@ class BlobPlacementStoreIT {
 
     private static void reportDamage(ShardPlacement damaged) {
         CATALOGUE.blobs.noteBrokenShards(damaged.drive(), List.of(damaged.shard()));
-    }
-
-    @Test
-    void countsShardsOfLiveBlobsByDrive() {
-        BlobLayout one = put("one");
-        DriveId shared = slot(one, 0).drive();
-        DriveId nowhere = DriveId.create();
-        List<Long> before = CATALOGUE.blobs.countShards(List.of(nowhere, shared));
-        assertThat(before.getFirst()).isZero();
-
-        ShardPlacement moved = new ShardPlacement(DriveId.create(), ShardId.create(AN_HOUR_AGO));
-        assertThat(CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(one.blob(), 0, 0, moved)))
-                .isTrue();
-        assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive(), shared)))
-                .containsExactly(1L, before.getLast() - 1);
-        put("two");
-        put("three");
-        assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive(), shared), 2))
-                .as("in pages of two blobs")
-                .containsExactly(1L, before.getLast() + 1);
-        assertThat(CATALOGUE.blobs.measure(List.of(moved.drive(), nowhere), 0, 2))
-                .containsExactly(MeasureBlobsResponse.Group.newBuilder()
-                        .setData(one.scheme().data())
-                        .setParity(one.scheme().parity())
-                        .setBlobs(1)
-                        .setBytes(one.length())
-                        .setBytesOnDrives(one.length() / one.scheme().data())
-                        .build());
-
-        CATALOGUE.deleteForGood(bucket, "one");
-        assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive()))).containsExactly(0L);
     }
 
     @Test

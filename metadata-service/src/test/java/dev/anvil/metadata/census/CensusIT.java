@@ -21,6 +21,7 @@ import dev.anvil.metadata.v1.CensusGroup;
 import dev.anvil.metadata.v1.CensusGroup.Condition;
 import dev.anvil.metadata.v1.CensusStep;
 import dev.anvil.metadata.v1.GetCensusResponse;
+import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.SweepProgress;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -66,6 +67,7 @@ class CensusIT {
     private final Set<DriveId> lost = new HashSet<>();
     private final CensusCounter counter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ofHours(1));
     private final CensusCounter slowCounter = new CensusCounter(CATALOGUE.database, RANGE, Duration.ZERO);
+    private final ShardCounter shardCounter = new ShardCounter(CATALOGUE.database, 3, 3);
     private final AuditRounds audit = new AuditRounds(CATALOGUE.database);
     private final ScanStore scans = new ScanStore(CATALOGUE.database, RegionalCatalogue.RULES);
     private final Instant start = Instant.now().minus(Duration.ofHours(2));
@@ -122,6 +124,62 @@ class CensusIT {
                 new BlobLayout(blob.blob(), 100, SCHEME, blob.unitBytes(), Map.of(5, shardOn(2))), 0, Set.of(), false));
 
         assertThat(read().survives()).isEqualTo(new Tolerance(2, 0, 0));
+    }
+
+    @Test
+    void driveCountsAsEmptyExactlyIfNoLiveBlobHasAShardOnIt() {
+        List<BlobLayout> blobs = put(60, SPREAD);
+        assertThat(shardsOn(0, 2)).as("before the first count").containsExactly(60L, 0L);
+        countAll();
+        assertThat(shardsOn(0, 2)).containsExactly(60L, 0L);
+
+        swap(blobs.get(2 * RANGE - 1).blob(), 0, 2);
+        commit(start.plusSeconds(30), List.of(0, 1, 3, 4, 6, 8));
+        assertThat(shardsOn(2)).as("after a move").containsExactly(1L);
+        assertThat(shardsOn(8)).as("after a late commit").containsExactly(1L);
+
+        blobs.forEach(blob -> CATALOGUE.deleteForGood(bucket, blob.blob().toString()));
+        assertThat(shardsOn(7))
+                .as("after deletions that the census has not seen")
+                .containsExactly(0L);
+    }
+
+    @Test
+    void drainOfALargeStoreIsMeasuredFromFewRangesButIncludesRareLargeBlobs() {
+        List<BlobLayout> blobs = put(60, SPREAD);
+        List<DriveId> drained = List.of(drive(0), drive(1), drive(2));
+        CATALOGUE.database.update(
+                "update blob set length = 1000000 where blob_id = ?",
+                blobs.get(28).blob().value());
+        var group = MeasureBlobsResponse.Group.newBuilder().setData(4).setParity(2);
+        assertThat(shardCounter.measure(drained, 100))
+                .containsExactlyInAnyOrder(
+                        group.setBlobs(1)
+                                .setBytes(1_000_000)
+                                .setBytesOnDrives(500_000)
+                                .build(),
+                        group.setSmall(true)
+                                .setBlobs(59)
+                                .setBytes(5_900)
+                                .setBytesOnDrives(2_950)
+                                .build());
+        countAll();
+
+        // A read of this range would fail.
+        CATALOGUE.database.update(
+                "update blob set placement = substr(placement, 3) where blob_id = ?",
+                blobs.get(36).blob().value());
+
+        assertThat(shardsOn(0)).containsExactly(60L);
+        assertThat(shardCounter.measure(drained, 0)).singleElement().satisfies(all -> {
+            assertThat(all.getBlobs()).isEqualTo(60);
+            assertThat(all.getBytes()).isEqualTo(1_005_900);
+            assertThat(all.getBytesOnDrives()).isEqualTo(502_950);
+        });
+    }
+
+    private List<Long> shardsOn(int... drives) {
+        return shardCounter.count(IntStream.of(drives).mapToObj(CensusIT::drive).toList());
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Asks many times at once what the drain of a drive costs, for which the catalogue reads all blobs. */
+/** Asks many times at once what the drain of a drive costs, for which the catalogue reads many blobs. */
 record DrainPreviews(Target target) implements Attack {
     @Override
     public void round(SplittableRandom random, Deadline deadline) {

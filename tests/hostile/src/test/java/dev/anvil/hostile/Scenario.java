@@ -236,7 +236,7 @@ enum Scenario {
             "rules of replications, and versions that are due again",
             ChangingReplications::new,
             "s3 *BucketReplication"),
-    DRAIN_PREVIEWS(SIGNED_IN, "scans of all blobs", (target, _) -> new DrainPreviews(target), "grpc anvil.admin.v1.*"),
+    DRAIN_PREVIEWS(SIGNED_IN, "scans of blobs", (target, _) -> new DrainPreviews(target), "grpc anvil.admin.v1.*"),
 
     // The console.
     CONSOLE_FORMS(
