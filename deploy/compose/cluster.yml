@@ -215,7 +215,7 @@ services:
     image: ${ANVIL_IMAGES:-localhost/anvil}/gateway-service:${ANVIL_TAG:-0.1.0}
     environment:
       <<: *gateway
-      ANVIL_DRAIN_DELAY: 5s
+      ANVIL_SHUTDOWN_DELAY: 5s
     deploy:
       replicas: 2
     depends_on: [metadata, redis, membership-1, membership-2, membership-3]

@@ -16,7 +16,7 @@ x-node: &node
     BOOTSTRAP_ADDRS: /dns4/node-1/udp/7443/quic-v1,/dns4/node-2/udp/7443/quic-v1,/dns4/node-3/udp/7443/quic-v1
     ENABLE_MDNS: "false"
     ANVIL_DRIVES: "2"
-    ANVIL_DRAIN_DELAY: 3s
+    ANVIL_SHUTDOWN_DELAY: 3s
     ANVIL_PUBLIC_URL: ${ANVIL_PUBLIC_URL:-http://127.0.0.1:9000}
     # The nodes publish no ports, so only the proxy reaches them, from one of the ranges of container networks.
     ANVIL_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16

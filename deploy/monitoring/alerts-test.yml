@@ -202,7 +202,7 @@ tests:
   - name: AnvilDriveCorruption
     interval: 1m
     input_series:
-      - { series: "anvil_storage_drive_corruptions{drive=\"d1\",instance=\"s1\"}", values: "0 0 0 1 1 1" }
+      - { series: "anvil_storage_drive_corruptions_total{drive=\"d1\",instance=\"s1\"}", values: "0 0 0 1 1 1" }
     promql_expr_test:
       - expr: ALERTS{alertname="AnvilDriveCorruption",alertstate="firing"}
         eval_time: 5m
@@ -274,7 +274,7 @@ tests:
   - name: AnvilReplicationDelayed
     interval: 1m
     input_series:
-      - { series: "anvil_replication_delay_seconds", values: "0+60x60" }
+      - { series: "anvil_replication_lag_seconds", values: "0+60x60" }
     promql_expr_test:
       - expr: ALERTS{alertname="AnvilReplicationDelayed",alertstate="firing"}
         eval_time: 30m
@@ -383,7 +383,7 @@ tests:
       - { series: 'anvil_s3_first_byte_seconds_bucket{operation="GetObject",le="5.0"}', values: "0+600x60" }
       - { series: 'anvil_s3_first_byte_seconds_bucket{operation="GetObject",le="+Inf"}', values: "0+600x60" }
       - { series: 'anvil_storage_drive_failed{drive="d1"}', values: "0x60" }
-      - { series: 'anvil_storage_drive_corruptions{drive="d1"}', values: "0x60" }
+      - { series: 'anvil_storage_drive_corruptions_total{drive="d1"}', values: "0x60" }
       - { series: 'anvil_storage_drive_usable_bytes{drive="d1"}', values: "60x60" }
       - { series: 'anvil_storage_drive_used_bytes{drive="d1"}', values: "40x60" }
       # Clients with slow downloads, and gateways that were removed by scaling down.

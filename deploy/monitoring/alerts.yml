@@ -148,7 +148,7 @@ groups:
           description: "Requests avoid it where that costs no redundancy."
           runbook: docs/operations/monitoring.md#anvildriveslow
       - alert: AnvilDriveCorruption
-        expr: increase(anvil_storage_drive_corruptions[1h]) > 0
+        expr: increase(anvil_storage_drive_corruptions_total[1h]) > 0
         for: 0m
         labels: { severity: critical }
         annotations:
@@ -196,7 +196,7 @@ groups:
           description: "They failed too often. Only drains are repeated automatically."
           runbook: docs/operations/monitoring.md#anvildeadletters
       - alert: AnvilReplicationDelayed
-        expr: max(anvil_replication_delay_seconds) > 900
+        expr: max(anvil_replication_lag_seconds) > 900
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -256,7 +256,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Calls wait for connections to the {{ $labels.pool }} database on {{ $labels.instance }}"
-          description: "The pool (ANVIL_DATABASE_POOLSIZE) or PostgreSQL is too small for the load."
+          description: "The pool (ANVIL_DATABASE_POOL_SIZE) or PostgreSQL is too small for the load."
           runbook: docs/operations/monitoring.md#anvildatabasepoolfull
       - alert: AnvilCertificateEnds
         expr: min by (job, bundle) (ssl_chain_expiry_seconds) < 7 * 86400

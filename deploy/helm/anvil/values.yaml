@@ -123,7 +123,7 @@ gateway:
   # Serves the administration API on port 50051. If others can reach this port, use adminGateway instead.
   # The compact mode otherwise serves it on a port of its own (docs/operations/kubernetes.md).
   adminApi: false
-  drainDelay: 10s
+  shutdownDelay: 10s
   javaOptions: ""
   resources:
     requests: { cpu: 500m, memory: 1Gi }
@@ -134,7 +134,7 @@ gateway:
     min: 2
     max: 10
     cpuPercent: 70
-    # The target for the average number of requests in progress per pod (metric anvil_s3_requests_served of a metrics
+    # The target for the average number of requests in progress per pod (metric anvil_s3_requests_active of a metrics
     # adapter). 0: only CPU.
     requestsServed: 0
   disruptionBudget: { maxUnavailable: 1 }
@@ -171,7 +171,7 @@ sharedCache:
 metadata:
   replicas: 2
   poolSize: 16
-  drainDelay: 5s
+  shutdownDelay: 5s
   javaOptions: ""
   resources:
     requests: { cpu: 250m, memory: 512Mi }
@@ -199,7 +199,7 @@ storage:
   # One set of nodes per zone instead of `replicas`: [{name: eu-west-1a, replicas: 2}, ...].
   zones: []
   drives: { count: 1, size: 100Gi, className: "" }
-  drainDelay: 5s
+  shutdownDelay: 5s
   javaOptions: ""
   # Allows an upgrade to reduce the number of nodes. Shards on removed nodes cannot be read, so drain the nodes first
   # (docs/operations/kubernetes.md) and set this for one upgrade only.
@@ -219,7 +219,7 @@ storage:
 gcWorker:
   replicas: 2
   concurrency: 16
-  drainDelay: 0s
+  shutdownDelay: 0s
   javaOptions: ""
   resources:
     requests: { cpu: 250m, memory: 512Mi }

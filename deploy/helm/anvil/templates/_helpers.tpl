@@ -80,8 +80,8 @@ capabilities:
   value: {{ .root.Values.logFormat | quote }}
 - name: ANVIL_LOG_LEVEL
   value: {{ .root.Values.logLevel | quote }}
-- name: ANVIL_DRAIN_DELAY
-  value: {{ .drainDelay | default "0s" | quote }}
+- name: ANVIL_SHUTDOWN_DELAY
+  value: {{ .shutdownDelay | default "0s" | quote }}
 {{- with .javaOptions }}
 - name: JDK_JAVA_OPTIONS
   value: {{ . | quote }}
@@ -348,7 +348,7 @@ spec:
     {{- if .values.autoscaling.requestsServed }}
     - type: Pods
       pods:
-        metric: { name: anvil_s3_requests_served }
+        metric: { name: anvil_s3_requests_active }
         target: { type: AverageValue, averageValue: {{ .values.autoscaling.requestsServed | quote }} }
     {{- end }}
   behavior:

@@ -58,7 +58,7 @@ spec:
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           args: [up]
           env:
-            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "drainDelay" .Values.gateway.drainDelay) | nindent 12 }}
+            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "shutdownDelay" .Values.gateway.shutdownDelay) | nindent 12 }}
             {{- include "anvil.zone" . | nindent 12 }}
             {{- range $name, $value := dict
                 "ANVIL_NETWORK" (printf "$(POD_NAME).%s" $domain)

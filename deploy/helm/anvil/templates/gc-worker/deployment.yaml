@@ -31,7 +31,7 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           env:
-            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "drainDelay" $v.drainDelay) | nindent 12 }}
+            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "shutdownDelay" $v.shutdownDelay) | nindent 12 }}
             {{- include "anvil.zone" . | nindent 12 }}
             - name: METADATA_ADDRS
               value: {{ include "anvil.name" (dict "root" . "component" "metadata") }}:50061

@@ -33,12 +33,12 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           env:
-            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "drainDelay" $v.drainDelay) | nindent 12 }}
+            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "shutdownDelay" $v.shutdownDelay) | nindent 12 }}
             {{- include "anvil.databaseEnv" . | trim | nindent 12 }}
             {{- include "anvil.zone" . | nindent 12 }}
             - name: MEMBERSHIP_ADDRS
               value: {{ include "anvil.membershipAddresses" . }}
-            - name: ANVIL_DATABASE_POOLSIZE
+            - name: ANVIL_DATABASE_POOL_SIZE
               value: {{ $v.poolSize | quote }}
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:

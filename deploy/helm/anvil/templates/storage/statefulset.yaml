@@ -85,7 +85,7 @@ spec:
           imagePullPolicy: {{ $.Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" $ | nindent 12 }}
           env:
-            {{- include "anvil.env" (dict "root" $ "javaOptions" $v.javaOptions "drainDelay" $v.drainDelay) | nindent 12 }}
+            {{- include "anvil.env" (dict "root" $ "javaOptions" $v.javaOptions "shutdownDelay" $v.shutdownDelay) | nindent 12 }}
             {{- if $set.zone }}
             - name: ANVIL_ZONE
               value: {{ $set.zone }}

@@ -706,7 +706,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "10s"
             - name: POD_NAME
               valueFrom:
@@ -857,7 +857,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -986,7 +986,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:
@@ -1011,7 +1011,7 @@ spec:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
               value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
-            - name: ANVIL_DATABASE_POOLSIZE
+            - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
@@ -1138,7 +1138,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -1370,7 +1370,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:

@@ -848,7 +848,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -998,7 +998,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "10s"
             - name: POD_NAME
               valueFrom:
@@ -1196,7 +1196,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "10s"
             - name: POD_NAME
               valueFrom:
@@ -1393,7 +1393,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -1540,7 +1540,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:
@@ -1574,7 +1574,7 @@ spec:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
               value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
-            - name: ANVIL_DATABASE_POOLSIZE
+            - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
@@ -1718,7 +1718,7 @@ spec:
         target: { type: Utilization, averageUtilization: 70 }
     - type: Pods
       pods:
-        metric: { name: anvil_s3_requests_served }
+        metric: { name: anvil_s3_requests_active }
         target: { type: AverageValue, averageValue: "100" }
   behavior:
     scaleDown: { stabilizationWindowSeconds: 300 }
@@ -1866,7 +1866,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -2029,7 +2029,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:
@@ -2465,7 +2465,7 @@ spec:
             description: "Requests avoid it where that costs no redundancy."
             runbook: docs/operations/monitoring.md#anvildriveslow
         - alert: AnvilDriveCorruption
-          expr: increase(anvil_storage_drive_corruptions[1h]) > 0
+          expr: increase(anvil_storage_drive_corruptions_total[1h]) > 0
           for: 0m
           labels: { severity: critical }
           annotations:
@@ -2513,7 +2513,7 @@ spec:
             description: "They failed too often. Only drains are repeated automatically."
             runbook: docs/operations/monitoring.md#anvildeadletters
         - alert: AnvilReplicationDelayed
-          expr: max(anvil_replication_delay_seconds) > 900
+          expr: max(anvil_replication_lag_seconds) > 900
           for: 5m
           labels: { severity: warning }
           annotations:
@@ -2573,7 +2573,7 @@ spec:
           labels: { severity: warning }
           annotations:
             summary: "Calls wait for connections to the {{ $labels.pool }} database on {{ $labels.instance }}"
-            description: "The pool (ANVIL_DATABASE_POOLSIZE) or PostgreSQL is too small for the load."
+            description: "The pool (ANVIL_DATABASE_POOL_SIZE) or PostgreSQL is too small for the load."
             runbook: docs/operations/monitoring.md#anvildatabasepoolfull
         - alert: AnvilCertificateEnds
           expr: min by (job, bundle) (ssl_chain_expiry_seconds) < 7 * 86400

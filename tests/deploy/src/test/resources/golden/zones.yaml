@@ -582,7 +582,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "10s"
             - name: POD_NAME
               valueFrom:
@@ -751,7 +751,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -886,7 +886,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:
@@ -912,7 +912,7 @@ spec:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
               value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
-            - name: ANVIL_DATABASE_POOLSIZE
+            - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
@@ -1051,7 +1051,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "0s"
             - name: POD_NAME
               valueFrom:
@@ -1212,7 +1212,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:
@@ -1373,7 +1373,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:
@@ -1534,7 +1534,7 @@ spec:
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
               value: "info"
-            - name: ANVIL_DRAIN_DELAY
+            - name: ANVIL_SHUTDOWN_DELAY
               value: "5s"
             - name: POD_NAME
               valueFrom:

@@ -50,10 +50,10 @@ class ConfigCommandsTest {
         Files.writeString(folder.settings(), """
                 ANVIL_LOGLEVEL=debug
                 ANVIL_HISTORY_RETENTION=long
-                ANVIL_DATABASE_POOLSIZE=many
+                ANVIL_DATABASE_POOL_SIZE=many
                 ANVIL_CONSOLE_SESSION_LIFETIME=1s
                 ANVIL_EVENTS_CA=/missing.pem
-                ANVIL_DRAIN_DELAY=1h
+                ANVIL_SHUTDOWN_DELAY=1h
                 ANVIL_ZONE=a
                 ANVIL_ZONE=b
                 ANVIL_CODER=fast
@@ -62,10 +62,10 @@ class ConfigCommandsTest {
                 .contains(
                         "settings.env:1: ANVIL_LOGLEVEL is not a setting of Anvil. Did you mean ANVIL_LOG_LEVEL?",
                         "settings.env:2: ANVIL_HISTORY_RETENTION is not valid: give a duration",
-                        "settings.env:3: ANVIL_DATABASE_POOLSIZE is not valid: give a whole number",
+                        "settings.env:3: ANVIL_DATABASE_POOL_SIZE is not valid: give a whole number",
                         "settings.env:4: ANVIL_CONSOLE_SESSION_LIFETIME",
                         "settings.env:5: ANVIL_EVENTS_CA",
-                        "settings.env:6: ANVIL_DRAIN_DELAY",
+                        "settings.env:6: ANVIL_SHUTDOWN_DELAY",
                         "settings.env:7: ANVIL_ZONE has another value",
                         "settings.env:9: ANVIL_CODER");
     }

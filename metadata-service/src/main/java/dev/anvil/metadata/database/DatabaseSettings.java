@@ -47,7 +47,7 @@ record DatabaseSettings(
         }
         throwIf(
                 poolSize < 2 || poolSize > MAX_POOL_SIZE,
-                "ANVIL_DATABASE_POOLSIZE",
+                "ANVIL_DATABASE_POOL_SIZE",
                 poolSize,
                 "choose a number from 2 to " + MAX_POOL_SIZE);
     }

@@ -15,7 +15,7 @@ final class ReplicationMeters {
 
     ReplicationMeters(VersionReplicationQueue versions, MeterRegistry registry) {
         this.versions = versions;
-        Gauge.builder("anvil.replication.delay", () -> delay.toMillis() / 1000.0)
+        Gauge.builder("anvil.replication.lag", () -> delay.toMillis() / 1000.0)
                 .baseUnit("seconds")
                 .register(registry);
     }

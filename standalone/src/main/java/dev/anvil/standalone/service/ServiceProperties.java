@@ -50,7 +50,7 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         // The pools of several nodes add up, and the limit of another server is unknown.
         if (settings.network().isEmpty()
                 && settings.databases().isEmpty()
-                && !settings.environment().containsKey(KnownSetting.ANVIL_DATABASE_POOLSIZE.name())) {
+                && !settings.environment().containsKey(KnownSetting.ANVIL_DATABASE_POOL_SIZE.name())) {
             int connections = Math.clamp(Runtime.getRuntime().availableProcessors(), 16, 64);
             properties.put("anvil.database.pool-size", String.valueOf(connections));
         }
@@ -111,7 +111,7 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         properties.put(HttpsSettings.KEY, "");
         // Only the gateway is behind a load balancer. Five consecutive delays could exceed the time that the operating
         // system allows for a shutdown.
-        properties.put("anvil.drain.delay", "0s");
+        properties.put("anvil.shutdown.delay", "0s");
         if (hasManagementPort(role)) {
             putServer(properties, "server", settings.management());
         }

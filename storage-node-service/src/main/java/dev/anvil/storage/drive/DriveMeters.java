@@ -4,6 +4,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.DriveStatus;
 import dev.anvil.storage.engine.disk.DiskBudget;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -46,18 +47,18 @@ final class DriveMeters implements MeterBinder {
             gauge(registry, open, "anvil.storage.drive.index.bytes", DriveStatus::indexBytes);
             gauge(registry, open, "anvil.storage.drive.segments", DriveStatus::segments);
             gauge(registry, open, "anvil.storage.drive.deletion.records", DriveStatus::deletionRecords);
-            gauge(registry, open, "anvil.storage.drive.corruptions", DriveStatus::corruptions);
+            counter(registry, open.id(), "anvil.storage.drive.corruptions", DriveStatus::corruptions);
             gauge(registry, open, "anvil.storage.drive.quarantined", DriveStatus::quarantined);
-            gauge(registry, open, "anvil.storage.drive.scrubbed.bytes", DriveStatus::scrubbedBytes);
+            counter(registry, open.id(), "anvil.storage.drive.scrubbed.bytes", DriveStatus::scrubbedBytes);
             gauge(
                     registry,
                     open,
-                    "anvil.storage.drive.scrubbed.timestamp",
+                    "anvil.storage.drive.scrubbed.timestamp.seconds",
                     status -> status.scrubbed().getEpochSecond());
             gauge(
                     registry,
                     open,
-                    "anvil.storage.drive.wiped.timestamp",
+                    "anvil.storage.drive.wiped.timestamp.seconds",
                     status -> status.wipedUntil().getEpochSecond());
         }
         for (DriveId id : drives.known().keySet()) {
@@ -92,6 +93,17 @@ final class DriveMeters implements MeterBinder {
 
     private void gauge(MeterRegistry registry, LocalDrive.Open open, String name, ToDoubleFunction<DriveStatus> value) {
         openGauge(registry, open.id(), name, drive -> value.applyAsDouble(drive.status()));
+    }
+
+    private void counter(MeterRegistry registry, DriveId id, String name, ToDoubleFunction<DriveStatus> value) {
+        FunctionCounter.builder(
+                        name,
+                        drives,
+                        all -> all.known().get(id) instanceof LocalDrive.Open open
+                                ? value.applyAsDouble(open.drive().status())
+                                : 0)
+                .tag("drive", id.toString())
+                .register(registry);
     }
 
     private void loadGauge(MeterRegistry registry, DriveId id, String name, ToDoubleFunction<DiskBudget.Load> value) {

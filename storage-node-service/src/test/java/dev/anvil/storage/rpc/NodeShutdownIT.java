@@ -63,8 +63,8 @@ class NodeShutdownIT {
 
     @Test
     @TimingSensitive("The requests must arrive within the drain delay.")
-    void servesRequestsDuringTheDrainDelay() throws Exception {
-        RunningNode node = RunningNode.start(root, 1, "--anvil.drain.delay=3s");
+    void servesRequestsDuringTheShutdownDelay() throws Exception {
+        RunningNode node = RunningNode.start(root, 1, "--anvil.shutdown.delay=3s");
         ApplicationAvailability availability = node.bean(ApplicationAvailability.class);
         ServiceChannelFactory channels = node.bean(ServiceChannelFactory.class);
         int port = node.port();

@@ -148,7 +148,7 @@ class AllInOneIT extends EndToEndChecks {
                     .allMatch(drive -> drive.contains("service=\"storage-node\""));
             assertThat(meters.sum("anvil_membership_services", "state=\"up\"")).isPositive();
             assertThat(meters.series("anvil_tasks_running")).hasSize(1);
-            assertThat(meters.series("anvil_s3_requests_served"))
+            assertThat(meters.series("anvil_s3_requests_active"))
                     .singleElement()
                     .asString()
                     .contains("service=\"gateway\"");

@@ -95,7 +95,7 @@ class ClusterCostSpeedIT {
         environment.put(
                 "ANVIL_JAVA_OPTS",
                 "-XX:-UseDynamicNumberOfCompilerThreads " + System.getProperty("anvil.cost.jvm", ""));
-        environment.put("ANVIL_DATABASE_POOLSIZE", "16");
+        environment.put("ANVIL_DATABASE_POOL_SIZE", "16");
         for (int i = 1; i <= NODES; i++) {
             nodes.add(new ClusterNode(folder.resolve("node-" + i), environment, "--drives", "4"));
         }

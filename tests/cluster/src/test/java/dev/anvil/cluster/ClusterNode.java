@@ -63,7 +63,7 @@ final class ClusterNode implements Suite {
         this.environment = new HashMap<>(environment);
         this.environment.putIfAbsent("ANVIL_JAVA_OPTS", JAVA_OPTS);
         this.environment.putIfAbsent("ENABLE_MDNS", "false");
-        this.environment.putIfAbsent("ANVIL_DATABASE_POOLSIZE", "4");
+        this.environment.putIfAbsent("ANVIL_DATABASE_POOL_SIZE", "4");
     }
 
     String clusterAddress() {

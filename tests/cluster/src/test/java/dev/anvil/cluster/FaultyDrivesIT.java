@@ -300,7 +300,7 @@ class FaultyDrivesIT {
             OBJECTS.allReadBack(s3, "after drive 3 was damaged");
             return meters.sum("anvil_blob_damages_total", "failure=\"corrupt\"") > 0;
         });
-        assertThat(meters.sum("anvil_storage_drive_corruptions", ""))
+        assertThat(meters.sum("anvil_storage_drive_corruptions_total", ""))
                 .as("corrupt records that the drives have counted")
                 .isPositive();
         awaitScrub();

@@ -31,7 +31,7 @@ class FeedCostSpeedIT {
     private static final int CLIENTS = Integer.getInteger("anvil.cost.clients", 32);
 
     /** The defaults of {@code anvil up} instead of the small limits of tests. */
-    private static final Map<String, String> SETTINGS = Map.of("ANVIL_JAVA_OPTS", "", "ANVIL_DATABASE_POOLSIZE", "16");
+    private static final Map<String, String> SETTINGS = Map.of("ANVIL_JAVA_OPTS", "", "ANVIL_DATABASE_POOL_SIZE", "16");
 
     @Test
     void putsWithAndWithoutAFeed(@TempDir Path folder) {

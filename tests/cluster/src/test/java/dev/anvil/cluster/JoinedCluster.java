@@ -43,7 +43,7 @@ final class JoinedCluster implements AutoCloseable {
 
     /** Shards are deleted early, so that a wrong deletion shows. The timeouts of failovers have their defaults. */
     private static final Map<String, String> SETTINGS = Map.of(
-            "ANVIL_DATABASE_POOLSIZE", "16",
+            "ANVIL_DATABASE_POOL_SIZE", "16",
             "ANVIL_HISTORY_RETENTION", "0s",
             "ANVIL_RECLAIM_DELAY", "5s",
             "ANVIL_STORAGE_SEGMENT_SIZE", "4MB",

@@ -66,7 +66,7 @@ class KilledServicesIT {
                         "1s",
                         "ANVIL_WORKER_LEASE",
                         LEASE.toSeconds() + "s",
-                        "ANVIL_DRAIN_DELAY",
+                        "ANVIL_SHUTDOWN_DELAY",
                         "2s"),
                 ServiceKind.MEMBERSHIP,
                 ServiceKind.METADATA,

@@ -75,7 +75,7 @@ class ProxyIT {
                 "neither nginx nor Caddy nor HAProxy is installed");
         suite = SeparateProcesses.start(
                 folder.resolve("suite"),
-                Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s", "ANVIL_DRAIN_DELAY", "2s"),
+                Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s", "ANVIL_SHUTDOWN_DELAY", "2s"),
                 ServiceKind.GATEWAY);
         certificate = TestCertificate.make(folder.resolve("tls"));
     }

@@ -59,7 +59,7 @@ class RollingRestartIT {
         postgres = ClusterDatabases.start();
         Map<String, String> environment =
                 new HashMap<>(ClusterDatabases.settings("127.0.0.1", postgres.getPort(), "rolling-1", "c3".repeat(32)));
-        environment.put("ANVIL_DRAIN_DELAY", "3s");
+        environment.put("ANVIL_SHUTDOWN_DELAY", "3s");
         for (int i = 0; i < NODES; i++) {
             ClusterNode node = new ClusterNode(folder.resolve("node-" + (i + 1)), environment, "--drives", "1");
             node.set("ANVIL_ZONE", ZONES.get(i % ZONES.size()));

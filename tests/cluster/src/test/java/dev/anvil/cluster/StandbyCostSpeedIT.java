@@ -62,7 +62,7 @@ class StandbyCostSpeedIT {
                 // The defaults of `anvil up` instead of the small limits of tests.
                 "ANVIL_JAVA_OPTS",
                 "",
-                "ANVIL_DATABASE_POOLSIZE",
+                "ANVIL_DATABASE_POOL_SIZE",
                 "16");
         try (Machine without = new Machine(folder, "without", 6, environment);
                 Machine with = new Machine(folder, "with", 6, environment)) {

@@ -59,6 +59,6 @@ class SlowTransfersIT {
 
     private static void awaitParked(Instance up, int transfers) {
         await().until(() -> WatchersIT.metric(up, "anvil_s3_requests_parked") == transfers
-                && WatchersIT.metric(up, "anvil_s3_requests_served") == 0);
+                && WatchersIT.metric(up, "anvil_s3_requests_active") == 0);
     }
 }

@@ -113,7 +113,7 @@ class WatchersIT {
             }
             try (RawConnection poll = get(user, "watched", "anvil-events&wait=60")) {
                 awaitWatchers(up, Many.REQUESTS + 1);
-                await().until(() -> metric(up, "anvil_s3_requests_served") == 0);
+                await().until(() -> metric(up, "anvil_s3_requests_active") == 0);
                 put(s3, "watched", "new");
                 assertThat(poll.status(TIMEOUT)).isEqualTo(200);
                 awaitWatchers(up, Many.REQUESTS);

@@ -138,7 +138,7 @@ class HttpConfiguration {
             HttpSettings settings, ConcurrencyLimits limits, ClientMemory memory, MeterRegistry meters) {
         Admission admission = new Admission(memory, limits.connections(), ADMISSION_TIMEOUT, settings.minRate());
         Gauge.builder("anvil.s3.requests.parked", admission, Admission::parked).register(meters);
-        Gauge.builder("anvil.s3.requests.served", admission, Admission::placesInUse)
+        Gauge.builder("anvil.s3.requests.active", admission, Admission::placesInUse)
                 .register(meters);
         Gauge.builder("anvil.s3.requests.waiting", admission, Admission::waiting)
                 .register(meters);

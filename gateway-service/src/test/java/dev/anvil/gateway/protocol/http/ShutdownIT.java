@@ -23,7 +23,7 @@ final class ShutdownIT {
     @Test
     @TimingSensitive("The requests must arrive within the drain delay.")
     void readinessEndsBeforeThePortCloses() throws Exception {
-        TestGateway gateway = TestGateway.start("--anvil.drain.delay=2s");
+        TestGateway gateway = TestGateway.start("--anvil.shutdown.delay=2s");
         int port = gateway.s3Port();
         int management = gateway.managementPort();
         assertThat(ready(port).status()).isEqualTo(200);

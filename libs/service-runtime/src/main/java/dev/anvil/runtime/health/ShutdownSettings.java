@@ -7,11 +7,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings of the shutdown, set as ANVIL_DRAIN_DELAY.
+ * Settings of the shutdown, set as ANVIL_SHUTDOWN_DELAY.
  *
  * @param delay the time between reporting "not ready" and closing the ports, which load balancers need to react
  */
-@ConfigurationProperties("anvil.drain")
+@ConfigurationProperties("anvil.shutdown")
 public record ShutdownSettings(@DefaultValue("0s") Duration delay) {
     /** Spring waits 30 s for each phase of a shutdown, and other components need a part of that. */
     static final Duration MAX_DELAY = Duration.ofSeconds(20);
@@ -19,7 +19,7 @@ public record ShutdownSettings(@DefaultValue("0s") Duration delay) {
     public ShutdownSettings {
         throwIf(
                 delay.isNegative() || delay.compareTo(MAX_DELAY) > 0,
-                "ANVIL_DRAIN_DELAY",
+                "ANVIL_SHUTDOWN_DELAY",
                 delay,
                 "give a duration from 0s to " + MAX_DELAY.toSeconds() + "s");
     }

@@ -51,7 +51,7 @@ public enum KnownMetric {
     REPLICATION_VERSIONS_TOTAL(GATEWAY, COUNTER, """
             Attempts to [copy a version to another store](../operations/replication.md). Appears after the
             first occurrence""", "outcome"),
-    S3_REQUESTS_SERVED(GATEWAY, GAUGE, "S3 requests and gRPC transfers in progress"),
+    S3_REQUESTS_ACTIVE(GATEWAY, GAUGE, "S3 requests and gRPC transfers in progress"),
     S3_REQUESTS_WAITING(GATEWAY, GAUGE, """
             Requests that are queued because the gateway is at its limit. They wait for up to ten seconds"""),
     S3_REQUESTS_PARKED(GATEWAY, GAUGE, "Uploads and downloads that wait for their slow clients without a place"),
@@ -109,12 +109,13 @@ public enum KnownMetric {
     STORAGE_DRIVE_LOADED_RATIO(STORAGE, GAUGE, """
             The progress of a drive that is [loading](../operations/drives.md#a-drive-that-is-loading); 1 once it is
             open""", "drive"),
-    STORAGE_DRIVE_CORRUPTIONS(STORAGE, GAUGE, "Corrupt records found since the start", "drive"),
+    STORAGE_DRIVE_CORRUPTIONS_TOTAL(STORAGE, COUNTER, "Corrupt records found since the start", "drive"),
     STORAGE_DRIVE_QUARANTINED(STORAGE, GAUGE, "Damaged shards that are not deleted yet", "drive"),
-    STORAGE_DRIVE_SCRUBBED_BYTES(STORAGE, GAUGE, "Bytes verified by the scrub since the drive was opened", "drive"),
-    STORAGE_DRIVE_SCRUBBED_TIMESTAMP(STORAGE, GAUGE, """
+    STORAGE_DRIVE_SCRUBBED_BYTES_TOTAL(
+            STORAGE, COUNTER, "Bytes verified by the scrub since the drive was opened", "drive"),
+    STORAGE_DRIVE_SCRUBBED_TIMESTAMP_SECONDS(STORAGE, GAUGE, """
             The end of the last complete scrub, in Unix seconds; 0 if there was none""", "drive"),
-    STORAGE_DRIVE_WIPED_TIMESTAMP(STORAGE, GAUGE, """
+    STORAGE_DRIVE_WIPED_TIMESTAMP_SECONDS(STORAGE, GAUGE, """
             Shards that were deleted before this time, in Unix seconds, have [left the
             files](../operations/history.md#when-the-bytes-leave-the-drives) of the drive; 0 until the first
             pass after a start is complete""", "drive"),
@@ -151,7 +152,7 @@ public enum KnownMetric {
     OUTBOX_ENTRIES(METADATA, GAUGE, """
             Entries of the region's outbox that are not in the task queue yet. NaN while the regional database
             is down"""),
-    REPLICATION_DELAY_SECONDS(METADATA, GAUGE, """
+    REPLICATION_LAG_SECONDS(METADATA, GAUGE, """
             The age of the oldest version that is still to be [copied to another
             store](../operations/replication.md)"""),
     EVENTS_LAG_SECONDS(METADATA, GAUGE, """

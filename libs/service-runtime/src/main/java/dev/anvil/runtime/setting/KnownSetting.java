@@ -85,10 +85,10 @@ public enum KnownSetting {
     ANVIL_EXTERNAL_DATABASES(DATABASES, "U", LOCAL, "", """
             Anvil sets it when the databases are on another server, so that the node does not start with empty
             ones if their URLs are lost"""),
-    ANVIL_DATABASE_POOLSIZE(DATABASES, "M U", LOCAL, "`16`", """
+    ANVIL_DATABASE_POOL_SIZE(DATABASES, "M U", LOCAL, "`16`", """
             Connections to each database, 2 to 256. A single node with the included PostgreSQL and more than 16 cores
             has one for each core, up to 64"""),
-    ANVIL_DATABASE_HEALTHCHECKTIMEOUT(DATABASES, "M U", LOCAL, "`3s`", """
+    ANVIL_DATABASE_HEALTH_CHECK_TIMEOUT(DATABASES, "M U", LOCAL, "`3s`", """
             If `select 1` takes longer, requests are refused with 503 without a query"""),
 
     ANVIL_BACKUP_TO(BACKUPS, "U", LOCAL, "", """
@@ -428,7 +428,7 @@ public enum KnownSetting {
     ANVIL_ALERT_CA(ALERTS, "G U", LOCAL, "", """
             A PEM file with authorities to trust for receivers of alerts, in addition to those of Java"""),
 
-    ANVIL_DRAIN_DELAY(LOGS, "all", SHARED, "`0s`", """
+    ANVIL_SHUTDOWN_DELAY(LOGS, "all", SHARED, "`0s`", """
             At most `20s`. When a service is stopped, it reports "not ready" for this time before it closes its
             ports. Use the time that your load balancer needs to notice, usually 5 to 10 seconds"""),
     ANVIL_LOG_FORMAT(LOGS, "all", SHARED, "", """
