@@ -1,5 +1,6 @@
 package dev.anvil.gc.lease;
 
+import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -31,10 +32,12 @@ final class TaskMeters {
                 .register(registry)
                 .record(took);
         if (outcome.equals("done")) {
-            Timer.builder("anvil.tasks.age")
+            // A timer adds up nanoseconds in a long, which the ages in a busy queue would overflow within days.
+            DistributionSummary.builder("anvil.tasks.age")
+                    .baseUnit("seconds")
                     .tag("type", type)
                     .register(registry)
-                    .record(Duration.between(task.created(), now).abs());
+                    .record(Duration.between(task.created(), now).abs().toMillis() / 1000.0);
         }
     }
 }

@@ -55,7 +55,7 @@ public final class ClusterCertificates {
     private static final Duration BACKDATED = Duration.ofDays(1);
 
     /** Longer than a process runs. Each start issues a new certificate. */
-    private static final Duration VALIDITY = Duration.ofDays(3650);
+    private static final Duration VALIDITY = Duration.ofDays(36_500);
 
     private ClusterCertificates() {}
 

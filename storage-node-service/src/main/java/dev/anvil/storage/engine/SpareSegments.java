@@ -40,7 +40,7 @@ final class SpareSegments {
     private final long reserveBytes;
 
     private final Deque<Spare> ready = new ArrayDeque<>();
-    private int lastNumber;
+    private long lastNumber;
     private boolean requested;
     private boolean closed;
 
@@ -55,7 +55,7 @@ final class SpareSegments {
         // A killed process may not have made its last renames durable.
         directory.syncDirectory();
         for (String name : names) {
-            int number = numberOf(name);
+            long number = numberOf(name);
             if (number > 0) {
                 reserveNumber(number);
                 try (DriveFile file = readErrors.openUnlessDamaged(name)) {
@@ -229,12 +229,12 @@ final class SpareSegments {
         return PREFIX + lastNumber;
     }
 
-    private synchronized void reserveNumber(int number) {
+    private synchronized void reserveNumber(long number) {
         lastNumber = Math.max(lastNumber, number);
     }
 
-    private static int numberOf(String name) {
+    private static long numberOf(String name) {
         String number = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : "";
-        return number.matches("\\d{1,9}") ? Integer.parseInt(number) : -1;
+        return number.matches("\\d{1,18}") ? Long.parseLong(number) : -1;
     }
 }

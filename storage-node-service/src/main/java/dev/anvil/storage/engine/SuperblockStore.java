@@ -13,9 +13,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Reads and writes the superblock of a drive. Every change creates a new file; the intact file with the highest number
@@ -23,16 +24,16 @@ import java.util.stream.IntStream;
  */
 public final class SuperblockStore {
     private static final String PREFIX = "superblock-";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "\\d{8}");
+    private static final Pattern NAME = Pattern.compile(PREFIX + "\\d{8,18}");
     private static final int COPIES = 2;
     private static final int MAX_SIZE = 4096;
 
     private final DriveDirectory directory;
     /** The number of the file that was read last, or 0. */
-    private int lastRead;
+    private long lastRead;
 
     /** The numbers of the only files that the last write has left, from the highest. Is empty if that write failed. */
-    private List<Integer> lastWritten = List.of();
+    private List<Long> lastWritten = List.of();
 
     public SuperblockStore(DriveDirectory directory) {
         this.directory = directory;
@@ -90,10 +91,10 @@ public final class SuperblockStore {
     public void write(Superblock superblock) throws IOException {
         boolean unchanged =
                 !lastWritten.isEmpty() && tryRead(lastWritten.getFirst()).isPresent();
-        List<Integer> older =
+        List<Long> older =
                 unchanged ? lastWritten : versions(DriveListing.of(directory).others());
         lastWritten = List.of();
-        int version = older.isEmpty() ? 1 : older.getFirst() + 1;
+        long version = older.isEmpty() ? 1 : older.getFirst() + 1;
         for (int copy = 0; copy < COPIES; copy++) {
             try (DriveFile file = directory.create(nameOf(version + copy))) {
                 file.write(0, superblock.encode());
@@ -107,18 +108,18 @@ public final class SuperblockStore {
             }
         }
         directory.syncDirectory();
-        for (int old : older) {
+        for (long old : older) {
             directory.delete(nameOf(old));
         }
         directory.syncDirectory();
         lastWritten =
-                IntStream.range(version, version + COPIES).boxed().toList().reversed();
+                LongStream.range(version, version + COPIES).boxed().toList().reversed();
     }
 
     /** Returns whether the device answers with errors. That is not known if the files are merely gone. */
     boolean areUnreadable() {
         try {
-            List<Integer> versions = versions(DriveListing.of(directory).others());
+            List<Long> versions = versions(DriveListing.of(directory).others());
             return !versions.isEmpty() && versions.stream().noneMatch(this::isReadable);
         } catch (NoSuchFileException _) {
             return false;
@@ -127,7 +128,7 @@ public final class SuperblockStore {
         }
     }
 
-    private boolean isReadable(int version) {
+    private boolean isReadable(long version) {
         try (ReadableFile file = directory.openUncached(nameOf(version))) {
             file.read(0, ByteBuffer.allocate(MAX_SIZE));
             return true;
@@ -140,7 +141,7 @@ public final class SuperblockStore {
         return lastRead == 0 ? Optional.empty() : tryRead(lastRead).or(() -> tryRead(lastRead + COPIES));
     }
 
-    private Optional<Superblock> tryRead(int version) {
+    private Optional<Superblock> tryRead(long version) {
         try {
             return readFile(version);
         } catch (IOException _) {
@@ -150,9 +151,9 @@ public final class SuperblockStore {
     }
 
     /** An unreadable file is an error only if no other one is intact. */
-    private Optional<Superblock> highestIntact(List<Integer> versions) throws IOException {
+    private Optional<Superblock> highestIntact(List<Long> versions) throws IOException {
         IOException unreadable = null;
-        for (int version : versions) {
+        for (long version : versions) {
             try {
                 Optional<Superblock> superblock = readFile(version);
                 if (superblock.isPresent()) {
@@ -168,7 +169,7 @@ public final class SuperblockStore {
         return Optional.empty();
     }
 
-    private Optional<Superblock> readFile(int version) throws IOException {
+    private Optional<Superblock> readFile(long version) throws IOException {
         try (DriveFile file = directory.open(nameOf(version))) {
             ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
             file.read(0, buffer);
@@ -180,15 +181,15 @@ public final class SuperblockStore {
         }
     }
 
-    private static List<Integer> versions(List<String> names) {
+    private static List<Long> versions(List<String> names) {
         return names.stream()
                 .filter(name -> NAME.matcher(name).matches())
-                .map(name -> Integer.valueOf(name.substring(PREFIX.length())))
+                .map(name -> Long.valueOf(name.substring(PREFIX.length())))
                 .sorted(Comparator.reverseOrder())
                 .toList();
     }
 
-    private static String nameOf(int version) {
-        return PREFIX + String.format("%08d", version);
+    private static String nameOf(long version) {
+        return PREFIX + String.format(Locale.ROOT, "%08d", version);
     }
 }

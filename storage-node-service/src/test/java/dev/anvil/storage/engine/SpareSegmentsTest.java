@@ -24,7 +24,7 @@ class SpareSegmentsTest {
                 dead.sync();
             }
             disk.syncDirectory();
-            disk.rename(Segment.nameOf(1), "spare-1");
+            disk.rename(Segment.nameOf(1), "spare-4000000000");
 
             SpareSegments spares = new SpareSegments(disk, 100, 0);
             spares.adopt(disk.list(), new ReadErrorClassifier(disk, new DriveHealth("test"), InstantSource.system()));

@@ -36,6 +36,17 @@ class SuperblockTest {
     }
 
     @Test
+    void numbersOfTheFilesCanOutgrowEightDigits() throws IOException {
+        store.write(superblock);
+        disk.rename("superblock-00000002", "superblock-99999999");
+
+        new SuperblockStore(disk).write(superblock);
+
+        assertThat(disk.list()).containsExactlyInAnyOrder("superblock-100000000", "superblock-100000001");
+        assertThat(new SuperblockStore(disk).read()).contains(superblock);
+    }
+
+    @Test
     void newEpochsAreWrittenAndFoundWithoutListingTheSegments() throws IOException {
         SuperblockStore observer = new SuperblockStore(disk);
         store.write(superblock);
