@@ -11,7 +11,7 @@ import java.util.Optional;
  * refused before it is touched. The format of a release has to stay readable.
  */
 public final class DataFormat {
-    public static final int CURRENT = 6;
+    public static final int CURRENT = 7;
 
     /** Follows the name of the data in a refusal. */
     public static final String UNRELEASED =

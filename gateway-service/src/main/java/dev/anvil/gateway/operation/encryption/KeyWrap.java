@@ -4,7 +4,7 @@ import dev.anvil.model.crypto.AesGcm;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** Wraps a key with AES-GCM: a random nonce, followed by the encrypted key with its tag, in Base64. */
+/** Wraps a key with {@link AesGcm}, and encodes the result in Base64. */
 final class KeyWrap {
 
     private KeyWrap() {}

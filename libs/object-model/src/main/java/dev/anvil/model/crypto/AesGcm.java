@@ -10,9 +10,15 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Authenticated encryption of short values. The result is a random nonce, followed by the ciphertext and its tag. */
+/**
+ * Authenticated encryption of short values. The result is a random salt, followed by the ciphertext and its tag.
+ *
+ * <p>With random nonces, a key of GCM may encrypt only 2^32 values (NIST SP 800-38D, 8.3), and a busy store wraps that
+ * many data keys in days. So each value has a key of its own, derived from the salt, which begins with the nonce.
+ */
 public final class AesGcm {
     private static final int KEY_ID_BYTES = 8;
+    private static final int SALT_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
@@ -22,14 +28,14 @@ public final class AesGcm {
      * Encrypts the value.
      *
      * @param context is not encrypted or stored, but must be the same for the decryption
-     * @param random must be cryptographically strong, because a repeated nonce breaks the encryption
+     * @param random must be cryptographically strong, because a repeated salt breaks the encryption
      */
     public static byte[] encrypt(byte[] key, byte[] context, byte[] value, RandomGenerator random) {
-        byte[] nonce = new byte[NONCE_BYTES];
-        random.nextBytes(nonce);
-        byte[] encrypted = Arrays.copyOf(nonce, NONCE_BYTES + value.length + TAG_BYTES);
+        byte[] salt = new byte[SALT_BYTES];
+        random.nextBytes(salt);
+        byte[] encrypted = Arrays.copyOf(salt, SALT_BYTES + value.length + TAG_BYTES);
         try {
-            cipher(Cipher.ENCRYPT_MODE, key, context, nonce).doFinal(value, 0, value.length, encrypted, NONCE_BYTES);
+            cipher(Cipher.ENCRYPT_MODE, key, context, salt).doFinal(value, 0, value.length, encrypted, SALT_BYTES);
             return encrypted;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot encrypt with AES-GCM", e);
@@ -38,12 +44,12 @@ public final class AesGcm {
 
     /** Returns empty if the bytes were changed, or encrypted with another key or context. */
     public static Optional<byte[]> decrypt(byte[] key, byte[] context, byte[] encrypted) {
-        if (encrypted.length < NONCE_BYTES + TAG_BYTES) {
+        if (encrypted.length < SALT_BYTES + TAG_BYTES) {
             return Optional.empty();
         }
         try {
-            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, context, encrypted)
-                    .doFinal(encrypted, NONCE_BYTES, encrypted.length - NONCE_BYTES));
+            return Optional.of(cipher(Cipher.DECRYPT_MODE, key, context, Arrays.copyOf(encrypted, SALT_BYTES))
+                    .doFinal(encrypted, SALT_BYTES, encrypted.length - SALT_BYTES));
         } catch (AEADBadTagException _) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
@@ -51,12 +57,12 @@ public final class AesGcm {
         }
     }
 
-    private static Cipher cipher(int mode, byte[] key, byte[] context, byte[] nonce) throws GeneralSecurityException {
+    private static Cipher cipher(int mode, byte[] key, byte[] context, byte[] salt) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
                 mode,
-                new SecretKeySpec(key, "AES"),
-                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
+                new SecretKeySpec(Hashes.hmacSha256(key, "anvil value", salt), "AES"),
+                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, salt, 0, NONCE_BYTES));
         cipher.updateAAD(context);
         return cipher;
     }

@@ -11,13 +11,13 @@ class AesGcmTest {
     private static final byte[] KEY = new byte[16];
     private static final byte[] NO_CONTEXT = {};
 
-    /** Test case 2 of the specification of GCM. Stored secrets and keys have this format. */
+    /** The value was computed with Node.js. Stored secrets and keys have this format. */
     @Test
-    void writesNonceCiphertextAndTag() {
+    void writesSaltCiphertextAndTag() {
         byte[] encrypted = AesGcm.encrypt(KEY, NO_CONTEXT, new byte[16], () -> 0);
 
         assertThat(HexFormat.of().formatHex(encrypted))
-                .isEqualTo("00".repeat(12) + "0388dace60b6a392f328c2b971b2fe78" + "ab6e47d42cec13bdf53a67b21257bddf");
+                .isEqualTo("00".repeat(16) + "8bbc889b811f0588d398a8442281ebeb" + "8910c94e3076470a41199dfee288c9e8");
         assertThat(AesGcm.decrypt(KEY, NO_CONTEXT, encrypted)).contains(new byte[16]);
     }
 
@@ -39,6 +39,6 @@ class AesGcmTest {
 
         assertThat(AesGcm.decrypt(KEY, new byte[] {1}, encrypted)).contains(new byte[] {7});
         assertThat(AesGcm.decrypt(KEY, new byte[] {2}, encrypted)).isEmpty();
-        assertThat(AesGcm.decrypt(new byte[32], new byte[] {1}, encrypted)).isEmpty();
+        assertThat(AesGcm.decrypt(new byte[] {1}, new byte[] {1}, encrypted)).isEmpty();
     }
 }
