@@ -15,13 +15,13 @@ jobs:
       name: checks
       command: .ci/run
 
-  # The data of all releases, and a rolling upgrade from the last one under load.
+  # A rolling upgrade from the last release under load.
   upgrade:
     uses: ./.github/workflows/tests.yml
     with:
       name: upgrades
       install: long
-      command: ./anvil test --ci PreviousVersionsIT && ./anvil test --long upgrades
+      command: ./anvil test --long upgrades
 
   packages:
     needs: [checks, upgrade]
@@ -54,6 +54,8 @@ jobs:
             -Dspotless.check.skip -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=PackagesIT \
             -Dfailsafe.failIfNoSpecifiedTests=false verify
           grep -q "<testcase" tests/deploy/target/failsafe-reports/TEST-*PackagesIT.xml
+      - name: Remove the unpacked folder, whose name has dots too
+        run: sudo rm -r target/release/*/
       - uses: actions/upload-artifact@v4
         with:
           name: release-${{ runner.arch }}

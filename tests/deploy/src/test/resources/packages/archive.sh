@@ -10,6 +10,7 @@ ANVIL_HISTORY_RETENTION=72h ./anvil up --detach
 curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in
 END
 su - stranger -c 'sh -eux first'
+grep -q 'PostgreSQL Database Management System' /home/stranger/anvil-*/THIRD-PARTY-LICENSES.txt
 
 # A minute after the first start, the AOT caches are created beside the running instance.
 # That run must not get the variables of the node.
