@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.ListKeysRequest;
-import dev.anvil.admin.v1.RotateKeysRequest;
+import dev.anvil.admin.v1.ListEncryptionKeysRequest;
+import dev.anvil.admin.v1.ReencryptSecretsRequest;
 import dev.anvil.cli.output.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,7 +13,7 @@ final class SecretEncryptionKeyCommands {
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.settings()
-                        .listKeys(ListKeysRequest.getDefaultInstance())
+                        .listEncryptionKeys(ListEncryptionKeysRequest.getDefaultInstance())
                         .getKeysList(),
                 keys -> {
                     Table table = new Table("KEY ID", "ENCRYPTS NEW SECRETS", "KNOWN TO THE SERVICE", "SECRETS");
@@ -32,7 +32,7 @@ final class SecretEncryptionKeyCommands {
             })
     int rotate(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.settings().rotateKeys(RotateKeysRequest.getDefaultInstance()),
+                server -> server.settings().reencryptSecrets(ReencryptSecretsRequest.getDefaultInstance()),
                 rotation -> rotation.getChanged() + (rotation.getChanged() == 1 ? " secret" : " secrets")
                         + " re-encrypted; all secrets now use key " + rotation.getKeyId());
     }

@@ -159,8 +159,8 @@ class AdminServices {
                 .view(SettingAdminGrpc.getListSettingsMethod(), settings::list)
                 .change(SettingAdminGrpc.getPutSettingMethod(), settings::put)
                 .change(SettingAdminGrpc.getDeleteSettingMethod(), settings::delete)
-                .view(SettingAdminGrpc.getListKeysMethod(), backends.keys()::listKeys)
-                .change(SettingAdminGrpc.getRotateKeysMethod(), backends.keys()::rotateKeys)
+                .view(SettingAdminGrpc.getListEncryptionKeysMethod(), backends.keys()::listEncryptionKeys)
+                .change(SettingAdminGrpc.getReencryptSecretsMethod(), backends.keys()::reencryptSecrets)
                 .build();
     }
 

@@ -3,10 +3,10 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 
 import dev.anvil.admin.v1.Key;
-import dev.anvil.admin.v1.ListKeysRequest;
-import dev.anvil.admin.v1.ListKeysResponse;
-import dev.anvil.admin.v1.RotateKeysRequest;
-import dev.anvil.admin.v1.RotateKeysResponse;
+import dev.anvil.admin.v1.ListEncryptionKeysRequest;
+import dev.anvil.admin.v1.ListEncryptionKeysResponse;
+import dev.anvil.admin.v1.ReencryptSecretsRequest;
+import dev.anvil.admin.v1.ReencryptSecretsResponse;
 import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
@@ -49,13 +49,14 @@ final class KeyRingService extends KeyRingImplBase {
     }
 
     @Override
-    public void listKeys(ListKeysRequest request, StreamObserver<ListKeysResponse> observer) {
+    public void listEncryptionKeys(
+            ListEncryptionKeysRequest request, StreamObserver<ListEncryptionKeysResponse> observer) {
         respond(observer, () -> {
             Map<String, Long> counts = new TreeMap<>(keys.countByKey());
             settings.countByKey().forEach((key, count) -> counts.merge(key, count, Long::sum));
             Set<String> ids = new LinkedHashSet<>(encryptor.keyIds());
             ids.addAll(counts.keySet());
-            ListKeysResponse.Builder response = ListKeysResponse.newBuilder();
+            ListEncryptionKeysResponse.Builder response = ListEncryptionKeysResponse.newBuilder();
             ids.forEach(id -> response.addKeys(Key.newBuilder()
                     .setKeyId(id)
                     .setFirst(id.equals(encryptor.keyId()))
@@ -67,13 +68,13 @@ final class KeyRingService extends KeyRingImplBase {
 
     /** Runs in many small transactions to avoid long locks, and is recorded in the audit log at the end. */
     @Override
-    public void rotateKeys(RotateKeysRequest request, StreamObserver<RotateKeysResponse> observer) {
+    public void reencryptSecrets(ReencryptSecretsRequest request, StreamObserver<ReencryptSecretsResponse> observer) {
         respond(observer, () -> {
             long changed = keys.reencrypt() + settings.reencrypt();
             digestKey.ifPresent(DigestKey::reencrypt);
             check.reencrypt(encryptor);
             audit.addEntry("keys.rotate", encryptor.keyId(), changed + " secrets re-encrypted");
-            return RotateKeysResponse.newBuilder()
+            return ReencryptSecretsResponse.newBuilder()
                     .setKeyId(encryptor.keyId())
                     .setChanged(changed)
                     .build();

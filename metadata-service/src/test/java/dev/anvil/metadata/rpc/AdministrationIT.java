@@ -23,14 +23,14 @@ import dev.anvil.admin.v1.Key;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
 import dev.anvil.admin.v1.ListAllBucketsRequest;
 import dev.anvil.admin.v1.ListAuditRequest;
-import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListEncryptionKeysRequest;
 import dev.anvil.admin.v1.ListSettingsRequest;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.PutSettingRequest;
 import dev.anvil.admin.v1.QuotaChange;
+import dev.anvil.admin.v1.ReencryptSecretsRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
-import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateBucketRequest;
@@ -291,9 +291,11 @@ class AdministrationIT {
                 Map.of("anvil.secret-encryption-key", newer, "anvil.secret-decryption-keys", RunningService.KEY);
         try (RunningService during = RunningService.start(global.url(), regional.url(), both)) {
             KeyRingGrpc.KeyRingBlockingStub keys = KeyRingGrpc.newBlockingStub(during.channel());
-            assertThat(keys.rotateKeys(RotateKeysRequest.getDefaultInstance()).getChanged())
+            assertThat(keys.reencryptSecrets(ReencryptSecretsRequest.getDefaultInstance())
+                            .getChanged())
                     .isEqualTo(2);
-            assertThat(keys.listKeys(ListKeysRequest.getDefaultInstance()).getKeysList())
+            assertThat(keys.listEncryptionKeys(ListEncryptionKeysRequest.getDefaultInstance())
+                            .getKeysList())
                     .extracting(Key::getSecrets)
                     .containsExactly(2L, 0L);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListEncryptionKeysRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
@@ -49,7 +49,7 @@ class StartIT {
                 "the secret of a test cluster");
         try (RunningService service = RunningService.start(global.url(), regional.url(), settings)) {
             assertThat(KeyRingGrpc.newBlockingStub(service.channel())
-                            .listKeys(ListKeysRequest.getDefaultInstance())
+                            .listEncryptionKeys(ListEncryptionKeysRequest.getDefaultInstance())
                             .getKeysList())
                     .hasSize(1);
         }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.peer;
 
-import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListEncryptionKeysRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
-import dev.anvil.admin.v1.RotateKeysRequest;
+import dev.anvil.admin.v1.ReencryptSecretsRequest;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.NoteChangeRequest;
@@ -28,8 +28,9 @@ public record RotationCatalogue(Channel metadata) {
         var keys = KeyRingGrpc.newBlockingStub(metadata).withDeadlineAfter(REENCRYPTION_DEADLINE);
         long changed = 0;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            changed += keys.rotateKeys(RotateKeysRequest.getDefaultInstance()).getChanged();
-            if (keys.listKeys(ListKeysRequest.getDefaultInstance()).getKeysList().stream()
+            changed += keys.reencryptSecrets(ReencryptSecretsRequest.getDefaultInstance())
+                    .getChanged();
+            if (keys.listEncryptionKeys(ListEncryptionKeysRequest.getDefaultInstance()).getKeysList().stream()
                     .allMatch(key -> key.getFirst() || key.getSecrets() == 0)) {
                 return changed;
             }

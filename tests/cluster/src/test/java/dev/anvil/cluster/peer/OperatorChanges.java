@@ -30,12 +30,12 @@ import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.PutReplicationRequest;
 import dev.anvil.admin.v1.PutSettingRequest;
 import dev.anvil.admin.v1.QuotaChange;
+import dev.anvil.admin.v1.ReencryptSecretsRequest;
 import dev.anvil.admin.v1.ReplicationTarget;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.RetryTaskRequest;
 import dev.anvil.admin.v1.Role;
-import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.SetMaintenanceRequest;
@@ -178,7 +178,9 @@ public final class OperatorChanges implements AutoCloseable {
                                 .build()));
         changes.put(
                 "PauseRebalancing", () -> admin.tasks().pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
-        changes.put("RotateKeys", () -> admin.settings().rotateKeys(RotateKeysRequest.getDefaultInstance()));
+        changes.put(
+                "ReencryptSecrets",
+                () -> admin.settings().reencryptSecrets(ReencryptSecretsRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);
         changes.put("SetMaintenance", this::endMaintenance);
         removals(changes);
