@@ -393,7 +393,7 @@ public final class FailureDetector {
             pingedAt = earlier(pingedAt, now);
             peers.values().forEach(peer -> peer.limitTimesTo(now));
         } else if (gap.compareTo(timings.gossipEvery()) > 0) {
-            peers.values().forEach(peer -> peer.excludePause(gap));
+            peers.values().forEach(peer -> peer.excludePause(gap, now));
         }
     }
 

@@ -190,10 +190,12 @@ final class TrackedPeer {
     }
 
     /** Excludes a time in which this process did not run from the peer's silence. */
-    void excludePause(Duration pause) {
+    void excludePause(Duration pause, Instant now) {
         receivedAt = receivedAt.plus(pause);
         answeredAt = answeredAt.plus(pause);
         since = state == NodeState.SUSPECT ? since.plus(pause) : since;
+        // A message may have arrived between the end of the pause and this call.
+        limitTimesTo(now);
     }
 
     /** Corrects the times after the clock was set back. */

@@ -15,16 +15,21 @@ import org.jspecify.annotations.Nullable;
  * newer than its last one, so a slow watcher skips views and delays no others.
  */
 public final class NodeRegistry {
+    /** A longer time between two ticks means that the machine was suspended, or that its clock was set forward. */
+    private static final Duration MAX_TICK_GAP = Duration.ofSeconds(10);
+
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition newView = lock.newCondition();
     private final InstantSource clock;
     private final RegistryState registry;
     private long nextRegistrationId = 1;
+    private Instant tickedAt;
     private volatile MembershipView current;
 
     public NodeRegistry(SilentNodeTimeouts timeouts, InstantSource clock) {
         this.clock = clock;
-        this.registry = new RegistryState(timeouts, clock.instant());
+        this.tickedAt = clock.instant();
+        this.registry = new RegistryState(timeouts, tickedAt);
         this.current = registry.view();
     }
 
@@ -34,7 +39,15 @@ public final class NodeRegistry {
 
     /** Advances the time, by which silent nodes become suspect, down and forgotten. */
     public void tick() {
-        change(() -> registry.tick(clock.instant()));
+        change(() -> {
+            Instant now = clock.instant();
+            Duration gap = Duration.between(tickedAt, now);
+            tickedAt = now;
+            if (gap.compareTo(MAX_TICK_GAP) > 0) {
+                registry.excludePause(gap);
+            }
+            registry.tick(now);
+        });
     }
 
     /** Lets the settling time begin now, unless it has ended. */

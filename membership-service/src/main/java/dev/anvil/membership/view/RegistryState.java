@@ -273,6 +273,13 @@ final class RegistryState {
         startedAt = now;
     }
 
+    /** Excludes a time in which no node could announce itself from the silence of those that were up. */
+    void excludePause(Duration pause) {
+        entries.values().stream()
+                .filter(entry -> entry.state == NodeState.UP)
+                .forEach(entry -> entry.announcedAt = entry.announcedAt.plus(pause));
+    }
+
     /** Advances the time. Must be called a few times per {@code suspectAfter}. */
     void tick(Instant now) {
         lost.removeObsolete(present(), now);

@@ -232,6 +232,18 @@ class FailureDetectorTest {
     }
 
     @Test
+    void noticesSilenceThatBeginsJustAfterAJumpOfTheClock() {
+        int hourLater = 3_600;
+        cluster.tick(at(0));
+        assertThat(cluster.receive(heartbeatOf(OTHER, 1, 1, 1, at(hourLater)), at(hourLater)))
+                .isEmpty();
+
+        tick(hourLater, hourLater + 3);
+
+        assertThat(cluster.states()).containsEntry(OTHER, NodeState.SUSPECT);
+    }
+
+    @Test
     void memoryIsBounded() {
         for (int i = 0; i < FailureDetector.MAX_PEERS; i++) {
             assertThat(cluster.receive(heartbeat(new PeerName("p" + i), 1, 1), at(0)))

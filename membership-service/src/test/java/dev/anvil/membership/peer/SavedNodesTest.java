@@ -84,6 +84,7 @@ class SavedNodesTest {
         saved.saveChanges();
         List<DriveView> later = List.of(new DriveView(DriveId.create(), 1_000, 10, true, true));
         registration.announce(new Announcement(NODE, NodeRole.STORAGE, "a:1", "", later, "", ""));
+        registration.disconnected();
         now = now.plus(HOUR.multipliedBy(3));
         registry.tick();
 

@@ -59,6 +59,20 @@ class NodeRegistryTest {
         assertThat(registry.view().count(NodeRole.GATEWAY, NodeState.DOWN)).isEqualTo(1);
     }
 
+    @Test
+    void jumpOfTheClockIsNotSilence() {
+        registry.register().announce(announcement());
+        now.set(Instant.EPOCH.plus(Duration.ofDays(1)));
+        registry.register().announce(announcement());
+
+        registry.tick();
+        assertThat(registry.view().count(NodeRole.GATEWAY, NodeState.UP)).isEqualTo(2);
+
+        now.updateAndGet(time -> time.plusSeconds(3));
+        registry.tick();
+        assertThat(registry.view().count(NodeRole.GATEWAY, NodeState.SUSPECT)).isEqualTo(2);
+    }
+
     private static Announcement announcement() {
         return new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:1", "", List.of(), "", "");
     }
