@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.search.Search;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
@@ -26,7 +27,21 @@ final class DriveMeters implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         Set<DriveId> opened = new HashSet<>();
         Set<DriveId> known = new HashSet<>();
-        drives.observe(() -> bindNewDrives(registry, opened, known));
+        drives.observe(() -> {
+            unbindFormerDrives(registry, opened, known);
+            bindNewDrives(registry, opened, known);
+        });
+    }
+
+    /** The gauges of a replaced drive would be NaN for ever, and so would every sum over the drives. */
+    private void unbindFormerDrives(MeterRegistry registry, Set<DriveId> opened, Set<DriveId> known) {
+        Set<DriveId> former = new HashSet<>(known);
+        former.removeAll(drives.known().keySet());
+        for (DriveId id : former) {
+            Search.in(registry).tag("drive", id.toString()).gauges().forEach(registry::remove);
+        }
+        opened.removeAll(former);
+        known.removeAll(former);
     }
 
     private void bindNewDrives(MeterRegistry registry, Set<DriveId> opened, Set<DriveId> known) {
