@@ -12,7 +12,9 @@ import dev.anvil.postgres.server.PostgresFolder;
 import dev.anvil.postgres.server.PostgresTools;
 import dev.anvil.postgres.server.Standby;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -212,6 +214,8 @@ final class DriveServer {
             if (Duration.between(last, now).abs().compareTo(DailyWindow.LOCAL.maxAge(now, VERIFY_INTERVAL)) > 0) {
                 BaseBackup.verify(server, OptionalInt.of(VERIFY_KIBIBYTES_PER_SECOND));
                 DurableFile.write(verified, "");
+                // If the file system had another clock, the next verification would be due at once.
+                Files.setLastModifiedTime(verified, FileTime.from(Instant.now()));
             }
             Thread.sleep(CHECK_INTERVAL);
         }
