@@ -1,6 +1,6 @@
 /*
  * A library for LD_PRELOAD that shifts the time of day, but not the monotonic clock. The file that ANVIL_TEST_CLOCK
- * names has the shift in minutes, as one signed byte. A change of that byte applies to all processes at once.
+ * names has the shift in minutes, as an int. A change of that number applies to all processes at once.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -11,12 +11,12 @@
 #include <time.h>
 #include <unistd.h>
 
-static const volatile signed char *minutes;
+static const volatile int *minutes;
 static int (*real_clock)(clockid_t, struct timespec *);
 
 __attribute__((constructor)) static void load(void) {
     int file = open(getenv("ANVIL_TEST_CLOCK"), O_RDONLY | O_CLOEXEC);
-    minutes = mmap(NULL, 1, PROT_READ, MAP_SHARED, file, 0);
+    minutes = mmap(NULL, sizeof *minutes, PROT_READ, MAP_SHARED, file, 0);
     if (minutes == MAP_FAILED) abort();
     close(file);
     real_clock = dlsym(RTLD_NEXT, "clock_gettime");
@@ -26,7 +26,7 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
     /* The constructors of other libraries may run first. */
     if (real_clock == NULL) load();
     int result = real_clock(clock, now);
-    if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) now->tv_sec += 60 * *minutes;
+    if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) now->tv_sec += 60L * *minutes;
     return result;
 }
 

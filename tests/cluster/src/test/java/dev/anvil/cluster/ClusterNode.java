@@ -97,6 +97,19 @@ final class ClusterNode implements Suite {
         return new Tool(Checkout.root(), environment).run(command(arguments));
     }
 
+    /** Runs another program at the address of the node, where the firewall does not apply. */
+    Tool.Outcome runLocally(String... program) {
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(List.of(program));
+        return new Tool(Checkout.root(), Map.of()).run(command);
+    }
+
+    /** Returns the metrics in the format of Prometheus, or nothing if the node does not answer. */
+    String metrics() {
+        return runLocally("curl", "--silent", "--noproxy", "*", value("ANVIL_MANAGEMENT") + "/actuator/prometheus")
+                .output();
+    }
+
     /** The store must be empty. */
     void generateCatalogue(int objects) {
         List<String> command = new ArrayList<>(prefix);
@@ -169,7 +182,7 @@ final class ClusterNode implements Suite {
                         PauseRebalancingRequest.newBuilder().setPaused(paused).build());
     }
 
-    private synchronized GatewayConnection server() {
+    synchronized GatewayConnection server() {
         GatewayConnection known = server;
         if (known == null) {
             URI api = apiEndpoint();

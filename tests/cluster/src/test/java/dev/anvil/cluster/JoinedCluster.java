@@ -11,12 +11,14 @@ import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,8 @@ final class JoinedCluster implements AutoCloseable {
     private final AtomicInteger requests = new AtomicInteger();
     private volatile List<Machine> serving = List.of();
     private Path checkout = Checkout.root();
+    private Map<String, String> settings = SETTINGS;
+    private int minutesAhead;
     private int installed;
     private int disksPerMachine;
     private String lastStatus = "";
@@ -86,6 +90,18 @@ final class JoinedCluster implements AutoCloseable {
         disksPerMachine = count;
     }
 
+    /** Machines that are added from now on get these settings instead of those for faults. */
+    void useSettings(Map<String, String> other) {
+        settings = other;
+    }
+
+    /** Each node runs with a copy of the table of mounts. Those that start from now on also see later changes. */
+    void allowHotSwaps() {
+        new Tool(Checkout.root(), Map.of())
+                .run("mount", "--make-rshared", folder.toString())
+                .succeeded();
+    }
+
     /** Starts the first machine, or lets a further one join. */
     Machine add() {
         return admit(launch());
@@ -105,9 +121,9 @@ final class JoinedCluster implements AutoCloseable {
         Machine machine = new Machine(
                 folder,
                 "node-" + ++installed,
-                data -> new ClusterNode(data, SETTINGS, network.address(address), network.prefix(address), List.of()));
+                data -> new ClusterNode(data, settings, network.address(address), network.prefix(address), List.of()));
         addresses.put(machine, address);
-        shiftClock(machine, 0);
+        shiftClock(machine, minutesAhead);
         ClusterNode node = machine.node().of(checkout);
         node.set("ANVIL_JAVA_OPTS", javaOptions);
         node.set("ANVIL_NODE_NAME", machine.name());
@@ -227,22 +243,10 @@ final class JoinedCluster implements AutoCloseable {
                 && report.catalogue().getFirst().synchronousStandbys() == 2;
     }
 
-    /** Reads the metrics on the machines themselves, because the firewall protects their port. */
     boolean hasDeletedShards() {
-        return addresses.entrySet().stream().anyMatch(machine -> {
-            List<String> command = new ArrayList<>(network.prefix(machine.getValue()));
-            command.addAll(List.of(
-                    "curl",
-                    "--silent",
-                    "--noproxy",
-                    "*",
-                    machine.getKey().node().value("ANVIL_MANAGEMENT") + "/actuator/prometheus"));
-            return new Tool(Checkout.root(), Map.of())
-                    .run(command)
-                    .output()
-                    .lines()
-                    .anyMatch(line -> line.contains("outcome=\"done\"") && line.contains("type=\"reclaim_blob\""));
-        });
+        return machines().stream()
+                .flatMap(machine -> machine.node().metrics().lines())
+                .anyMatch(line -> line.contains("outcome=\"done\"") && line.contains("type=\"reclaim_blob\""));
     }
 
     void drop(Machine from, Machine to) {
@@ -271,11 +275,28 @@ final class JoinedCluster implements AutoCloseable {
         network.heal();
     }
 
+    /** Sets the clocks of all present and future machines forward, by whole minutes. */
+    void advanceClocks(Duration step) {
+        minutesAhead += Math.toIntExact(step.toMinutes());
+        machines().forEach(machine -> shiftClock(machine, minutesAhead));
+    }
+
+    /** Returns a clock that agrees with the machines until the next {@link #advanceClocks}. */
+    Clock time() {
+        return Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutesAhead));
+    }
+
     /** Sets how far the clock of a machine is ahead, for Anvil and for PostgreSQL. */
     void shiftClock(Machine machine, int minutes) {
         try {
             // The processes have mapped the file, so it must never be truncated.
-            Files.write(clock(machine), new byte[] {(byte) minutes}, StandardOpenOption.CREATE);
+            Files.write(
+                    clock(machine),
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .order(ByteOrder.nativeOrder())
+                            .putInt(minutes)
+                            .array(),
+                    StandardOpenOption.CREATE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

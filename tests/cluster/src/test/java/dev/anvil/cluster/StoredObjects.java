@@ -22,6 +22,17 @@ final class StoredObjects {
         this.bucket = bucket;
     }
 
+    /** Returns the present objects, as a snapshot with this name must show them. */
+    StoredObjects inSnapshot(String name) {
+        StoredObjects snapshot = new StoredObjects(bucket + "--at-" + name);
+        snapshot.objects.putAll(objects);
+        return snapshot;
+    }
+
+    long bytes() {
+        return objects.values().stream().mapToLong(Kept::size).sum();
+    }
+
     void createBucket(S3Client s3) {
         s3.createBucket(b -> b.bucket(bucket));
     }

@@ -36,6 +36,7 @@ public enum Level {
     KILLS("processes that are killed under load", "-Danvil.linearizability.steps=2000"),
     NODES("nodes that join, leave and are cut off"),
     FAILOVERS("three joined machines, of which any one fails in any way", "-Danvil.failovers.minutes=120"),
+    YEARS("five years of use, in which nothing may grow with the age of the store", "-Danvil.years.weeks=260"),
     REBALANCING("objects that move to new drives and nodes", "-Danvil.campaign.seconds=60"),
     OPERATIONS("the tasks of an operator, by the commands in the documents"),
     SITES("random changes, replication and regions", "-Danvil.campaign.seconds=180"),
