@@ -7,8 +7,8 @@ import java.util.Optional;
  * The one number for the formats of all files that Anvil writes. Data folders, drives and backups record it. Databases
  * need no number, because the checksum of their first migration identifies their format.
  *
- * <p>Until the first release, a change of any format only raises {@link #CURRENT}, and data with another number is
- * refused before it is touched. The format of a release has to stay readable.
+ * <p>Release 0.1.0 has format 7, and lower numbers are refused before the data is touched. A version that raises
+ * {@link #CURRENT} must still read all formats from 7 on (docs/reference/stability.md).
  */
 public final class DataFormat {
     public static final int CURRENT = 7;

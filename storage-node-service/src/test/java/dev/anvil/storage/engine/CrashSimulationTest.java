@@ -9,6 +9,7 @@ import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.testkit.DriveReader;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -31,6 +32,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -275,6 +277,10 @@ class CrashSimulationTest {
             // Otherwise only the process was killed: unsynced writes remain readable, and are still not durable.
             if (random.nextInt(3) > 0) {
                 disk = disk.afterPowerLoss();
+                // The reader is slow, so it gets a sample of the disks.
+                if (flips == 0 && fates.size() % 4 == 0) {
+                    readAsDocumented();
+                }
             }
             flipped = random.nextInt(flips + 1);
             for (int i = 0; i < flipped; i++) {
@@ -298,6 +304,20 @@ class CrashSimulationTest {
                 disk = disk.afterPowerLoss();
                 drive = open();
             }
+        }
+
+        private void readAsDocumented() {
+            var found = new DriveReader(disk.list().stream().collect(Collectors.toMap(name -> name, disk::content)))
+                    .shards();
+            fates.forEach((id, fate) -> {
+                switch (fate) {
+                    case ACKNOWLEDGED ->
+                        assertThat(found.get(id.value()))
+                                .containsExactlyElementsOf(shardOf(id).units());
+                    case DELETED, OPEN -> assertThat(found).doesNotContainKey(id.value());
+                    case UNKNOWN, DELETING -> {}
+                }
+            });
         }
 
         private Optional<String> lastSegment() {

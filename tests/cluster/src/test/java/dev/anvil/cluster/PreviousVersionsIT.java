@@ -2,18 +2,28 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
+import dev.anvil.testkit.DriveReader;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Suite;
 import dev.anvil.testkit.Tool;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,31 +39,72 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /**
- * Opens the data folders that releases have written, and refuses that of an unreleased build. The script {@code create}
- * adds the folder of a new release.
+ * Opens the data folders and restores the backups that releases have written, and refuses the folder of an unreleased
+ * build. The script {@code create} saves the data of a new release. Never create that of a published one again.
  */
 @RunsIn(Level.CI)
 class PreviousVersionsIT {
     private static final Path FOLDERS = Path.of("src/test/resources/data-folders");
     private static final String BUCKET = "kept";
+    private static final String KEY = "ANVIL_SECRET_ENCRYPTION_KEY";
+    private static final Suite.Keys READER =
+            new Suite.Keys("READEROFTHESAVEDDATA", "secret-of-the-reader-of-the-saved-data");
+    private static final Map<String, String> CONTENTS = Map.of(
+            "small.txt",
+            "second\n",
+            "kms.txt",
+            "second\n",
+            "encrypted.txt",
+            numbers(66_001),
+            "multipart.txt",
+            numbers(9_000_001));
     private static final Tool TOOL = new Tool(Path.of("").toAbsolutePath(), Map.of());
 
     @TempDir
-    Path data;
+    Path unpacked;
 
     static List<Path> archives() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDERS)) {
-            return files.filter(file -> file.toString().endsWith(".tar.xz"))
-                    .sorted()
-                    .toList();
+        return filesIn(FOLDERS).stream()
+                .filter(file -> file.toString().endsWith(".tar.xz"))
+                .toList();
+    }
+
+    private static List<Path> filesIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
         }
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
+    @ParameterizedTest
     @MethodSource("archives")
-    void dataOfAReleaseCanBeUsed(Path archive) {
+    void dataFolderOfAReleaseCanBeUsed(Path archive) throws IOException, GeneralSecurityException {
         unpack(archive);
-        try (Suite suite = Instance.up(data, Map.of())) {
+        Map<UUID, DriveReader> drives = readDrives();
+        try (Suite suite = Instance.up(unpacked.resolve("data"), Map.of())) {
+            requireContent(suite);
+            for (String key : List.of("small.txt", "encrypted.txt", "multipart.txt")) {
+                assertThat(readAsDocumented(suite, drives, key).equals(CONTENTS.get(key)))
+                        .as(key)
+                        .isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("archives")
+    void backupOfAReleaseCanBeRestoredOnANewMachine(Path archive, @TempDir Path fresh) throws IOException {
+        unpack(archive);
+        Files.move(unpacked.resolve("data/drives"), fresh.resolve("drives"));
+        Path backups = unpacked.resolve("backups");
+        String name = filesIn(backups).getFirst().getFileName().toString();
+        String key = Objects.requireNonNull(
+                EnvFile.valuesIn(unpacked.resolve("data/secrets.env")).get(KEY));
+
+        new Tool(fresh, Map.of(KEY, key))
+                .run(Checkout.anvil(), "backup", "restore", name, "--from=" + backups, "--data=" + fresh, "--yes")
+                .succeeded();
+
+        try (Suite suite = Instance.up(fresh, Map.of())) {
             requireContent(suite);
         }
     }
@@ -67,7 +118,7 @@ class PreviousVersionsIT {
                 .succeeded();
         unpack(archive);
 
-        try (Suite suite = Instance.up(upgrade.to() + "/anvil", data, Map.of())) {
+        try (Suite suite = Instance.up(upgrade.to() + "/anvil", unpacked.resolve("data"), Map.of())) {
             requireContent(suite);
             upgrade.requireApplied(suite);
         }
@@ -78,11 +129,11 @@ class PreviousVersionsIT {
         unpack(FOLDERS.resolveSibling("unreleased-build.tar.xz"));
         Map<Path, Long> before = modificationTimes();
 
-        requireRefusal(data, "up", "--detach");
-        requireRefusal(data, "recover", "--replace");
-        requireRefusal(data, "backup", "create", "--to", fresh.toString());
-        requireRefusal(data, "config", "set", "ANVIL_LOG_LEVEL=debug");
-        requireRefusal(fresh, "recover", data + "/drives/drive-{1...6}");
+        requireRefusal(unpacked, "up", "--detach");
+        requireRefusal(unpacked, "recover", "--replace");
+        requireRefusal(unpacked, "backup", "create", "--to", fresh.toString());
+        requireRefusal(unpacked, "config", "set", "ANVIL_LOG_LEVEL=debug");
+        requireRefusal(fresh, "recover", unpacked + "/drives/drive-{1...6}");
 
         assertThat(modificationTimes()).isEqualTo(before);
         assertThat(fresh).isEmptyDirectory();
@@ -98,27 +149,29 @@ class PreviousVersionsIT {
     }
 
     private Map<Path, Long> modificationTimes() throws IOException {
-        try (Stream<Path> files = Files.walk(data)) {
+        try (Stream<Path> files = Files.walk(unpacked)) {
             return files.collect(
                     Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
         }
     }
 
     private void unpack(Path archive) {
-        TOOL.run("tar", "-xJf", archive.toString(), "-C", data.toString()).succeeded();
+        TOOL.run("tar", "-xJf", archive.toString(), "-C", unpacked.toString()).succeeded();
     }
 
     private static void requireContent(Suite suite) {
-        try (S3Client s3 = suite.client()) {
-            assertThat(content(s3, "small.txt")).isEqualTo("second\n");
-            assertThat(content(s3, "encrypted.txt")).isEqualTo("second\n");
-            assertThat(content(s3, "large.txt"))
-                    .isEqualTo(IntStream.rangeClosed(1, 30_000)
-                            .mapToObj(number -> number + "\n")
-                            .collect(Collectors.joining()));
+        try (S3Client s3 = suite.client();
+                S3Client reader = suite.client(suite.s3Endpoint(), READER, suite.region())) {
+            CONTENTS.forEach((key, expected) ->
+                    assertThat(content(reader, key).equals(expected)).as(key).isTrue());
+            assertThat(s3.getObjectAsBytes(
+                                    get -> get.bucket(BUCKET + "--at-early").key("small.txt"))
+                            .asUtf8String())
+                    .isEqualTo("first\n");
 
-            GetObjectResponse encrypted =
-                    s3.getObject(get -> get.bucket(BUCKET).key("encrypted.txt")).response();
+            GetObjectResponse encrypted = s3.getObjectAsBytes(
+                            get -> get.bucket(BUCKET).key("encrypted.txt"))
+                    .response();
             assertThat(encrypted.serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
             assertThat(encrypted.objectLockLegalHoldStatus()).isEqualTo(ObjectLockLegalHoldStatus.ON);
             assertThat(s3.headObject(head -> head.bucket(BUCKET).key("small.txt"))
@@ -143,6 +196,60 @@ class PreviousVersionsIT {
             s3.putObject(put -> put.bucket(BUCKET).key("new.txt"), RequestBody.fromString("new"));
             assertThat(content(s3, "new.txt")).isEqualTo("new");
         }
+    }
+
+    private Map<UUID, DriveReader> readDrives() throws IOException {
+        Map<UUID, DriveReader> drives = new HashMap<>();
+        for (Path folder : filesIn(unpacked.resolve("data/drives"))) {
+            Map<String, byte[]> files = new HashMap<>();
+            for (Path file :
+                    filesIn(folder).stream().filter(Files::isRegularFile).toList()) {
+                files.put(file.getFileName().toString(), Files.readAllBytes(file));
+            }
+            DriveReader reader = new DriveReader(files);
+            drives.put(reader.drive(), reader);
+        }
+        return drives;
+    }
+
+    private static String readAsDocumented(Suite suite, Map<UUID, DriveReader> drives, String key)
+            throws GeneralSecurityException {
+        String bucket = query(suite, "GLOBAL", "select bucket_id from bucket where name = 'kept'");
+        String sql = Document.read("docs/reference/drive-format.md")
+                .code("sql")
+                .getFirst()
+                .replace(":'bucket'", "'" + bucket + "'")
+                .replace(":'key'", "'" + key + "'");
+        Map<String, List<String[]>> blobs = query(suite, "REGIONAL", sql)
+                .lines()
+                .map(line -> line.split("\\|", -1))
+                .collect(Collectors.groupingBy(row -> row[0], LinkedHashMap::new, Collectors.toList()));
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (List<String[]> slots : blobs.values()) {
+            List<List<byte[]>> shards = slots.stream()
+                    .map(row -> Objects.requireNonNull(drives.get(UUID.fromString(row[5])))
+                            .shards()
+                            .getOrDefault(UUID.fromString(row[6]), List.of()))
+                    .toList();
+            String[] row = slots.getFirst();
+            byte[] blob = DriveReader.blob(shards, Integer.parseInt(row[2]), Integer.parseInt(row[1]));
+            content.writeBytes(row[7].isEmpty() ? blob : DriveReader.decrypt(blob, row[0], row[7], suite.value(KEY)));
+        }
+        return content.toString(StandardCharsets.UTF_8);
+    }
+
+    private static String query(Suite suite, String database, String sql) {
+        return TOOL.run("psql", "-XAtc", sql, suite.value(database + "_DATABASE_URL"))
+                .succeeded()
+                .output()
+                .strip();
+    }
+
+    private static String numbers(int length) {
+        String lines = IntStream.rangeClosed(1, 1_000)
+                .mapToObj(number -> number + "\n")
+                .collect(Collectors.joining());
+        return lines.repeat(Math.ceilDiv(length, lines.length())).substring(0, length);
     }
 
     private static String content(S3Client s3, String key) {
