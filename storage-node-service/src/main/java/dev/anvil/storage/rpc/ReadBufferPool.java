@@ -47,6 +47,13 @@ final class ReadBufferPool {
         return new PooledBuffer();
     }
 
+    /** The action of the cleaner must not capture a {@link PooledBuffer}, which would keep the buffer for ever. */
+    private ByteBuffer allocate(int capacity) {
+        ByteBuffer buffer = ByteBuffer.allocateDirect(capacity);
+        cleaner.register(buffer, () -> memory.release(capacity));
+        return buffer;
+    }
+
     private static int sizeClass(int size) {
         int exponent = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, size - EXTRA_BYTES) - 1);
         return Math.max(0, exponent - SMALLEST_EXPONENT);
@@ -70,8 +77,7 @@ final class ReadBufferPool {
                 if (!memory.tryReserve(capacity)) {
                     return ByteBuffer.allocate(size);
                 }
-                buffer = ByteBuffer.allocateDirect(capacity);
-                cleaner.register(buffer, () -> memory.release(capacity));
+                buffer = allocate(capacity);
             }
             returnQueue = free[sizeClass];
             pooledBuffer = buffer;

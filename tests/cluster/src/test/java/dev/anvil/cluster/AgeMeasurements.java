@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.cluster.AgeSeries.Capped;
 import dev.anvil.cluster.AgeSeries.Rule;
 import dev.anvil.cluster.AgeSeries.Steady;
-import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ import java.util.stream.LongStream;
 /** Measures the resources of a cluster from outside, and knows the rule that each must follow. */
 final class AgeMeasurements {
     private static final double MIB = 1 << 20;
-    private static final String DRIVE_BUFFERS = "{account=\"drive-buffers\"";
     private static final Pattern ALLOCATED = Pattern.compile("C-Heap outstanding allocations: (\\d+)K");
 
     /** Partitions count with their table. */
@@ -71,16 +69,7 @@ final class AgeMeasurements {
         String name = machine.name();
         String metrics = node.metrics();
         double direct = sum(metrics, "jvm_buffer_memory_used_bytes") / MIB;
-        // This pool has the size of the largest repair, up to the limit of its account.
-        long reserved = machine.drives().size()
-                * (FileSystemDriveDirectory.DIRECT_READ_BYTES + FileSystemDriveDirectory.DIRECT_WRITE_BYTES);
-        double readBuffers = (sum(metrics, "anvil_memory_account_used_bytes" + DRIVE_BUFFERS) - reserved) / MIB;
-        add(
-                name + " read buffers, MiB",
-                new Capped(sum(metrics, "anvil_memory_account_limit_bytes" + DRIVE_BUFFERS) / MIB),
-                1,
-                readBuffers);
-        add(name + " other direct memory, MiB", new Steady(2), 1, direct - readBuffers);
+        add(name + " direct memory, MiB", new Steady(2), 1, direct);
         add(name + " other native memory, MiB", new Steady(8), 1, allocatedBytes(node) / MIB - direct);
         add(name + " threads", new Steady(8), 1, sum(metrics, "jvm_threads_live_threads"));
         add(name + " time series", new Steady(200), 1, (double) metrics.lines().count());
@@ -148,7 +137,7 @@ final class AgeMeasurements {
     private static double sum(String metrics, String name) {
         return metrics
                 .lines()
-                .filter(line -> line.startsWith(name))
+                .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .reduce(Double::sum)
                 .stream()
