@@ -491,8 +491,9 @@ class DriveTest {
             disk.afterListing(() -> {
                 throw new IllegalStateException("injected");
             });
-            // The maintenance lists the files only if the superblock has changed.
+            // The maintenance lists the files only if the copy that it has read last has changed, which may be either.
             disk.flipBit("superblock-00000002", 0);
+            disk.flipBit("superblock-00000001", 0);
             assertThat(awaitFailure(running)).contains("maintenance", "injected");
         }
     }
