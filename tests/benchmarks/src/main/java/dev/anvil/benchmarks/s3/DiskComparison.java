@@ -37,6 +37,8 @@ final class DiskComparison {
     private static final int LARGE_OBJECTS = 16;
     private static final int LARGE_READERS = 8;
     private static final int KEPT_LARGE_OBJECTS = 4;
+    private static final int KEPT_SMALL_OBJECTS = 400;
+    private static final int STEPS_AFTER_DELETION = 3;
     private static final int UNLIMITED_KEYS = 1_000_000;
     private static final int SLOW_DISK_FACTOR = 20;
     private static final double FULL_DISK_BYTES = 16e12;
@@ -137,7 +139,7 @@ final class DiskComparison {
         }
 
         private void measureStoredObjects() throws IOException, InterruptedException {
-            putAndGet("256 KiB", Workload.put, 800, 200, CLIENTS);
+            WorkloadRunner small = putAndGet("256 KiB", Workload.put, 800, 200, CLIENTS);
             putAndGet("4 MiB", Workload.put, 64, 64, CLIENTS);
             putAndGet("64 MiB", Workload.multipart, LARGE_READERS, LARGE_READERS, LARGE_READERS);
             WorkloadRunner large = putAndGet("64 MiB", Workload.put, LARGE_OBJECTS, LARGE_OBJECTS, LARGE_READERS);
@@ -153,16 +155,32 @@ final class DiskComparison {
                         plan.duration().multipliedBy(3));
             }
             if (includes(Rows.compaction)) {
-                evict();
-                List<DiskModel.Counts> before = counts();
-                large.keepOnly(KEPT_LARGE_OBJECTS);
+                deleteBesideClients(small, large);
                 Thread.sleep(TIME_TO_COMPACT);
-                addEvent(
-                        "compaction: MB read in a minute",
-                        sum(since(before), DiskModel.Counts::bytesRead) / 1e6,
-                        false);
                 getCold("64 MiB after compaction", large, KEPT_LARGE_OBJECTS, KEPT_LARGE_OBJECTS);
             }
+        }
+
+        private void deleteBesideClients(WorkloadRunner small, WorkloadRunner large)
+                throws IOException, InterruptedException {
+            WorkloadRunner puts = bucket("256 KiB", CLIENTS, UNLIMITED_KEYS, TIME_TO_ADAPT);
+            evict();
+            ProcessorUse use = new ProcessorUse(proc, store);
+            double usual = puts.run(Workload.put).requireSuccess().perSecond();
+            small.keepOnly(KEPT_SMALL_OBJECTS);
+            large.keepOnly(KEPT_LARGE_OBJECTS);
+            List<DiskModel.Counts> before = counts();
+            double slowest = Double.MAX_VALUE;
+            for (int step = 0; step < STEPS_AFTER_DELETION; step++) {
+                slowest = Math.min(
+                        slowest, puts.run(Workload.put).requireSuccess().perSecond());
+            }
+            String row = "mass deletion beside 16 writers: ";
+            addEvent(
+                    row + "percent of their rate in the worst 30 s",
+                    100 * slowest / usual,
+                    use.result().isVoid());
+            addEvent(row + "MB read by compaction", sum(since(before), DiskModel.Counts::bytesRead) / 1e6, false);
         }
 
         private WorkloadRunner putAndGet(String size, Workload upload, int objects, int reads, int readers)
