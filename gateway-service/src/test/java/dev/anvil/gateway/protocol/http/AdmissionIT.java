@@ -52,7 +52,7 @@ class AdmissionIT {
         for (RawClient client : clients) {
             client.close();
         }
-        await().until(() -> requests("served") + requests("waiting") == 0);
+        await().until(() -> requests("active") + requests("waiting") == 0);
     }
 
     static Stream<IntFunction<S3Response>> documents() {
@@ -68,7 +68,7 @@ class AdmissionIT {
 
         RawClient client = send(GET_DOCUMENT);
 
-        await().until(() -> requests("served") == 8);
+        await().until(() -> requests("active") == 8);
         assertThat(client.receive(false).body().length()).isGreaterThanOrEqualTo(11 * MEBIBYTE);
     }
 
@@ -81,7 +81,7 @@ class AdmissionIT {
         }
         await().until(() -> requests("waiting") > 0);
 
-        assertThat(requests("served")).isLessThanOrEqualTo(PLACES / 4);
+        assertThat(requests("active")).isLessThanOrEqualTo(PLACES / 4);
         assertThat(send(GET_DOCUMENT).receive(false).status()).isEqualTo(200);
     }
 
@@ -92,7 +92,7 @@ class AdmissionIT {
                     + "--x\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\na\r\n"
                     + "--x\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + "a".repeat(100));
         }
-        await().until(() -> requests("served") == PLACES / 2);
+        await().until(() -> requests("active") == PLACES / 2);
     }
 
     private RawClient send(String request) throws IOException {
