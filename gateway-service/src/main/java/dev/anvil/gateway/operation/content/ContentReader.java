@@ -231,7 +231,6 @@ public final class ContentReader {
         for (long from = Math.max(progress.next, part.offset()); from < to; from = progress.next) {
             try {
                 readSome(blob, key, new ByteRange(from - part.offset(), to - from), progress);
-                progress.singleUnits = 0;
                 return;
             } catch (ClientIsBehind _) {
                 progress.awaitClient();
@@ -296,6 +295,7 @@ public final class ContentReader {
                 throw new ClientIsBehind();
             }
             advance(length);
+            singleUnits = Math.max(0, singleUnits - 1);
         }
 
         private void advance(int bytes) {

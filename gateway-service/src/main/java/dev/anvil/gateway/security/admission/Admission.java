@@ -64,6 +64,8 @@ public final class Admission {
 
     private static final int ANONYMOUS_FACTOR = 3;
 
+    private static final int FEW_CLIENTS = 16;
+
     /** How long a transfer keeps its place while its client takes or sends a unit, with many and few places free. */
     private static final Duration PATIENCE = Duration.ofMillis(250);
 
@@ -101,6 +103,7 @@ public final class Admission {
     private final Set<Client> queued = new HashSet<>();
     private final AtomicLong parkedUploadBytes = new AtomicLong();
     private final AtomicInteger parkedTransfers = new AtomicInteger();
+    private final AtomicInteger clientsWithParked = new AtomicInteger();
     /** For each {@link ConnectionCost#port}. */
     private final int[] parkedWeight = new int[2];
 
@@ -145,6 +148,8 @@ public final class Admission {
         /** Lets one parked transfer at a time into the line. */
         private final ReentrantLock turnstile = new ReentrantLock(true);
 
+        private final AtomicLong parkedUploadBytes = new AtomicLong();
+        private final AtomicInteger parkedTransfers = new AtomicInteger();
         private final int[] parkedWeight = new int[2];
         private int held;
         private long queuedBytes;
@@ -239,12 +244,17 @@ public final class Admission {
 
         /** Returns whether slow uploads hold so much that a new one should use small buffers. */
         public boolean isCrowdedByUploads() {
-            return parkedUploadBytes.get() > memory.totalBytes() / 5;
+            return isInCrowd(client.parkedUploadBytes.get(), parkedUploadBytes.get(), memory.totalBytes() / 5);
         }
 
         /** Returns whether full socket buffers of all parked transfers would exceed the memory for clients. */
         public boolean isCrowded() {
-            return parked() * MAX_SOCKET_BYTES > memory.totalBytes();
+            return isInCrowd(client.parkedTransfers.get(), parked(), memory.totalBytes() / MAX_SOCKET_BYTES);
+        }
+
+        /** A client that holds little does not suffer from the crowd of another, unless there are many like it. */
+        private boolean isInCrowd(long own, long all, long threshold) {
+            return all > threshold && (own > threshold / FEW_CLIENTS || clientsWithParked.get() > FEW_CLIENTS);
         }
 
         /** Returns whether a download may keep more than it must, which saves reading it again. */
@@ -256,9 +266,7 @@ public final class Admission {
         public void requireRoom() {
             lock.lock();
             try {
-                // Queued requests leave within seconds.
-                boolean fits = hasRoom(memory.roomBytes() + queuedBytes, 1);
-                if (!fits && !makeRoom(1) && !client.parked.isEmpty()) {
+                if (!hasRoom(0, 1) && !makeRoom(1) && !client.parked.isEmpty()) {
                     throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
                 }
             } finally {
@@ -274,7 +282,7 @@ public final class Admission {
         public boolean park(long bytes) {
             lock.lock();
             try {
-                if (!hasRoom(memory.roomBytes() - bytes, 2)) {
+                if (!hasRoom(bytes, 2)) {
                     // Short downloads do not ask for room, so stalled ones could otherwise keep it for a day.
                     var _ = makeRoom(2);
                     return false;
@@ -290,8 +298,10 @@ public final class Admission {
             }
         }
 
-        /** Parked transfers share these bytes, and a third of the connections of each port. */
-        private boolean hasRoom(long roomBytes, int tolerance) {
+        /** Parked transfers share the memory, and a third of the connections of each port. */
+        private boolean hasRoom(long bytes, int tolerance) {
+            // Queued requests leave within seconds.
+            long roomBytes = memory.roomBytes() + queuedBytes - bytes;
             return isFair(client, client.parkedBytes / tolerance, roomBytes) && portHasRoom(tolerance);
         }
 
@@ -339,11 +349,15 @@ public final class Admission {
             memory.charge(sign * heldBytes);
             client.parkedBytes += bytes;
             parkedUploadBytes.addAndGet(upload ? bytes : 0);
+            client.parkedUploadBytes.addAndGet(upload ? bytes : 0);
             int weight = Math.max(
                     transfer.cost().weight(), upload ? Math.ceilDiv(maxConnections / 3, MAX_PARKED_UPLOADS) : 0);
             parkedWeight[transfer.cost().port()] += sign * weight;
             client.parkedWeight[transfer.cost().port()] += sign * weight;
             parkedTransfers.addAndGet(sign);
+            if (client.parkedTransfers.getAndAdd(sign) == 0 || client.parked.isEmpty()) {
+                clientsWithParked.addAndGet(sign);
+            }
         }
 
         private void release() {

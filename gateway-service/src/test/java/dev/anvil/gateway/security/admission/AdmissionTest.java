@@ -540,6 +540,42 @@ class AdmissionTest {
         }
     }
 
+    @Test
+    void aCrowdCostsOtherUsersTheirLargeBuffersOnlyIfTheyFormOneToo() {
+        Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
+        Admission.Place inCrowd = fillRoom(admission).getLast().place;
+        Admission.Place other = enter(admission, OTHER, 1);
+        assertThat(List.of(inCrowd.isCrowded(), inCrowd.isCrowdedByUploads())).containsOnly(true);
+        assertThat(List.of(other.isCrowded(), other.isCrowdedByUploads())).containsOnly(false);
+
+        List<Upload> manyUsers = new ArrayList<>();
+        while (manyUsers.size() < 16) {
+            manyUsers.add(upload(admission, UserId.create()));
+            assertThat(manyUsers.getLast().place.park(0)).isTrue();
+        }
+        assertThat(other.isCrowded()).isTrue();
+
+        manyUsers.forEach(Upload::leave);
+        assertThat(other.isCrowded()).isFalse();
+    }
+
+    @Test
+    void aBurstOfQueuedRequestsLeavesATransferItsRoom() {
+        ClientMemory memory = new ClientMemory(120 << 20, 1, 1);
+        Admission admission = new Admission(memory, 1_000, LONG, MinRate.NONE);
+        Admission.Place transfer = enter(admission, USER, 1);
+        ConnectionCost burst = new ConnectionCost(memory.roomBytes(), 1);
+        memory.charge(burst.bytes());
+        var queued = CompletableFuture.supplyAsync(
+                () -> admission.enter(OTHER, admission.transfer(SlowTransferDetector.Connection.NONE, burst)),
+                Thread::startVirtualThread);
+        await().until(() -> admission.waiting() == 1);
+
+        assertThat(transfer.park(1 << 20)).isTrue();
+
+        queued.join().close();
+    }
+
     /** Parks healthy transfers until one is refused. */
     private List<Upload> fillRoom(Admission admission) {
         List<Upload> crowd = new ArrayList<>();
