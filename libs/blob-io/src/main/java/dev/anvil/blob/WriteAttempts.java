@@ -135,10 +135,11 @@ final class WriteAttempts implements BlobWrite.Supervisor {
                 ? preferred.forRemainingNodes(drivesPerNode(available))
                 : preferred;
         WritePlan plan = WritePlan.of(scheme, available, context.drives()::nodeOf);
-        WritePlan faster = plan.avoiding(context.drives()::isSlow, available, context.drives()::nodeOf);
-        if (!faster.equals(plan) && isSufficient(faster)) {
-            plan = faster;
-        }
+        WritePlan faster = plan.avoiding(context.drives()::isSlow, available, context.drives()::nodeOf, this::forSize);
+        return isSufficient(faster) ? faster : forSize(plan);
+    }
+
+    private WritePlan forSize(WritePlan plan) {
         return WritePlan.onFirstOf(plan.drives(), context.settings().schemeFor(maxLength, plan.scheme()));
     }
 

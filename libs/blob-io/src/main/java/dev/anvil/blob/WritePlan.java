@@ -3,12 +3,15 @@ package dev.anvil.blob;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 
 /**
  * The scheme of a new blob and the drives of its shards.
@@ -44,10 +47,28 @@ public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
     }
 
     /**
+     * Returns the plan for a blob of a certain size, without the slow drives that its redundancy does not need.
+     *
+     * @param forSize narrows a plan for large blobs to its first drives
+     */
+    public WritePlan avoiding(
+            Predicate<DriveId> isSlow,
+            List<DriveId> available,
+            Function<DriveId, ?> nodeOf,
+            UnaryOperator<WritePlan> forSize) {
+        WritePlan usual = forSize.apply(this);
+        WritePlan faster = forSize.apply(avoiding(isSlow, available, nodeOf));
+        // The drive that moves up among the first ones may be on a node that has a shard already.
+        return faster.equals(usual) || faster.survivedNodes(nodeOf) >= usual.survivedNodes(nodeOf)
+                ? faster
+                : usual.avoiding(isSlow, available, nodeOf);
+    }
+
+    /**
      * Replaces each slow drive by another one of its node, or else leaves it out together with one data shard. The
      * parity stays and no node gains a shard, so the blob survives every failure that it would survive with this plan.
      */
-    public WritePlan avoiding(Predicate<DriveId> isSlow, List<DriveId> available, Function<DriveId, ?> nodeOf) {
+    private WritePlan avoiding(Predicate<DriveId> isSlow, List<DriveId> available, Function<DriveId, ?> nodeOf) {
         List<DriveId> chosen = new ArrayList<>(drives);
         int data = scheme.data();
         for (DriveId drive : drives) {
@@ -88,8 +109,17 @@ public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
     }
 
     boolean survivesANode(Function<DriveId, ?> nodeOf) {
+        return survivedNodes(nodeOf) > 0;
+    }
+
+    /** Returns how many nodes may be lost, whichever they are. */
+    private long survivedNodes(Function<DriveId, ?> nodeOf) {
         Map<Object, Integer> shardsPerNode = new HashMap<>();
         drives.forEach(drive -> shardsPerNode.merge(nodeOf.apply(drive), 1, Integer::sum));
-        return !drives.isEmpty() && shardsPerNode.values().stream().allMatch(shards -> shards <= spareShards());
+        return shardsPerNode.values().stream()
+                .sorted(Comparator.reverseOrder())
+                .gather(Gatherers.scan(() -> 0, Integer::sum))
+                .filter(lost -> lost <= spareShards())
+                .count();
     }
 }

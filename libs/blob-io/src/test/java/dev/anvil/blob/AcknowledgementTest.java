@@ -59,6 +59,13 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     @Test
+    void smallBlobKeepsACopyOnTheOnlyDriveOfANodeAlthoughItIsSlow() throws IOException {
+        addNodes(1, 5);
+        drive(0).slow = true;
+        assertSurvivesANode(put(SMALL));
+    }
+
+    @Test
     void shortLastStripeIsPaddedAlthoughItEndsWithTheBuffer() throws IOException {
         addNodes(12);
         all.subList(0, 2).forEach(id -> drives.get(id).slow = true);

@@ -121,7 +121,7 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         Function<DriveId, NodeId> nodeOf =
                 drive -> view.drive(drive).orElseThrow().node();
         Function<List<DriveId>, WritePlan> plan =
-                drives -> layout.apply(WritePlan.of(scheme, drives, nodeOf).avoiding(slow::contains, drives, nodeOf));
+                drives -> WritePlan.of(scheme, drives, nodeOf).avoiding(slow::contains, drives, nodeOf, layout);
         List<DriveId> first = candidates.apply(0);
         boolean usesAllDrives = plan.apply(first).drives().size() == first.size();
         return LongStream.range(0, usesAllDrives ? 1 : Math.ceilDiv(draws, first.size()))

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,7 +98,7 @@ class RoomTest {
         for (PlacementView view = all; view.acceptsBlobs(); stored += OBJECT) {
             List<DriveId> drives = view.drivesFor(new BlobId(new UUID(0x17000, Long.MIN_VALUE | stored)));
             WritePlan plan = WritePlan.of(view.schemeForWriting().orElseThrow(), drives, nodeOf)
-                    .avoiding(slow::contains, drives, nodeOf);
+                    .avoiding(slow::contains, drives, nodeOf, UnaryOperator.identity());
             plan.drives().forEach(drive -> free.merge(drive, -plan.scheme().shardBytes(OBJECT), Long::sum));
             if (free.values().removeIf(bytes -> bytes <= 0)) {
                 view = all.withWritable(free.keySet());
