@@ -72,6 +72,9 @@ public final class Failover {
     /** How long a diverged member waits for a rewind to become safe. Commits may be waiting for its copy. */
     private static final long REWIND_WAIT_MILLIS = 10_000;
 
+    /** The same while the others follow the primary. One that catches up is ready long before a large copy. */
+    private static final long CATCH_UP_WAIT_MILLIS = 120_000;
+
     /** How often a node tries to start or to rewind its data, before it is copied. */
     private static final int ATTEMPTS = 3;
 
@@ -359,7 +362,8 @@ public final class Failover {
         if (serves()) {
             return List.of();
         }
-        if (reachesPrimary() && since(promisedAt) < DOUBT_MILLIS && primaryServes()) {
+        boolean awaitsRewind = state.phase == ServerPhase.FENCED && state.awaitsRewindSince.isPresent();
+        if (reachesPrimary() && since(promisedAt) < DOUBT_MILLIS && primaryServes() && !awaitsRewind) {
             return roster.primary().map(this::locate).stream().toList();
         }
         return roster.listed().stream()
@@ -617,7 +621,13 @@ public final class Failover {
             return enter(ServerPhase.COPYING, new FailoverStep.Rewind());
         }
         state.awaitsRewindSince = OptionalLong.of(state.awaitsRewindSince.orElseGet(clock));
-        return since(state.awaitsRewindSince.getAsLong()) > REWIND_WAIT_MILLIS ? copy(CopyReason.REWIND_UNSAFE) : null;
+        boolean othersCatchUp = otherMembers()
+                        .filter(other -> other.failure().isEmpty()
+                                && (other.phase().leads() || other.phase() == ServerPhase.FOLLOWING))
+                        .count()
+                == roster.members().size() - 1;
+        long limit = othersCatchUp ? CATCH_UP_WAIT_MILLIS : REWIND_WAIT_MILLIS;
+        return since(state.awaitsRewindSince.getAsLong()) > limit ? copy(CopyReason.REWIND_UNSAFE) : null;
     }
 
     private FailoverStep copy(CopyReason reason) {

@@ -145,6 +145,22 @@ class FailoverTest {
         assertThat(former.copies).containsExactly(CopyReason.REWIND_UNSAFE);
     }
 
+    @Test
+    void aFormerPrimaryWaitsForAMemberThatCatchesUp() {
+        Node former = divergedPrimary();
+        standbys().stream()
+                .filter(node -> node != former)
+                .forEach(slow -> cluster.cut.add(new Link(slow, cluster.primary(), true)));
+        cluster.run(2_000);
+
+        former.start();
+        cluster.run(15_000);
+        cluster.cut.clear();
+
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+        assertThat(former.copies).isEmpty();
+    }
+
     private Node divergedPrimary() {
         start("a", "a");
         Node former = cluster.primary();
