@@ -6,7 +6,7 @@ import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.postgres.DatabaseUrls;
-import dev.anvil.postgres.database.PostgresSession;
+import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresFolder;
@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.springframework.dao.DataAccessException;
 
 /** A server whose data is deleted when it is closed. A backup is read from one, and then tested in another. */
 final class ScratchPostgres implements AutoCloseable {
@@ -52,10 +53,11 @@ final class ScratchPostgres implements AutoCloseable {
             throws IOException, SQLException, InterruptedException {
         requireSpace(databaseBytes);
         PostgresFolder copy = new PostgresFolder(folder.postgres());
-        try (PostgresSession session = PostgresSession.open(primary.urls().global())) {
-            // The copy needs the log since its beginning. This slot ends with its session.
-            session.execute("select pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
+        try (ControlSession session = new ControlSession(primary)) {
+            session.keepLogForCopy();
             Standby.copy(primary, PostgresTools.of(copy, System.getenv()), () -> {}, FILES_OF_COPY, progress);
+        } catch (DataAccessException e) {
+            throw new SQLException("the server does not keep its log for the copy", e);
         }
         Files.deleteIfExists(copy.memberMark());
         return server.start(primary.password());

@@ -162,7 +162,11 @@ final class MemberServer {
         // The old data must confirm nothing, because its log is not a part of the primary's.
         kill();
         LocalServer primary = new LocalServer(upstreamPort, password);
-        Standby.copy(primary, tools, () -> requireRoom(primary, mayDeleteFirst), Map.of(), progress);
+        try (ControlSession onPrimary = new ControlSession(primary)) {
+            // After a long absence, the member's own slot may be close to its limit.
+            onPrimary.keepLogForCopy();
+            Standby.copy(primary, tools, () -> requireRoom(onPrimary, mayDeleteFirst), Map.of(), progress);
+        }
         // The log of the former data may have been longer.
         health = new StandbyHealth(now());
     }
@@ -178,11 +182,8 @@ final class MemberServer {
         PostgresRewind.run(new LocalServer(upstreamPort, password), tools);
     }
 
-    private void requireRoom(LocalServer primary, boolean mayDeleteData) throws IOException, SQLException {
-        long needed;
-        try (ControlSession onPrimary = new ControlSession(primary)) {
-            needed = onPrimary.databaseBytes() + HEADROOM_BYTES;
-        }
+    private void requireRoom(ControlSession onPrimary, boolean mayDeleteData) throws IOException {
+        long needed = onPrimary.databaseBytes() + HEADROOM_BYTES;
         FileStore disk = Files.getFileStore(folder.root());
         // The copy also receives the log that is written meanwhile, whose size is not known yet.
         if (mayDeleteData && disk.getUsableSpace() < 2 * needed) {

@@ -88,6 +88,11 @@ public final class ControlSession implements AutoCloseable {
         execute("select pg_create_physical_replication_slot(?, true)", name);
     }
 
+    /** Keeps the log from now until the end of this session. A copy needs all log since its beginning. */
+    public void keepLogForCopy() {
+        execute("select pg_create_physical_replication_slot('copy_' || pg_backend_pid(), true, true)");
+    }
+
     /** Leaves the slots that are still connected, and those that an operator has created. */
     public void dropSlotsExcept(String prefix, Set<String> kept) {
         execute("""
