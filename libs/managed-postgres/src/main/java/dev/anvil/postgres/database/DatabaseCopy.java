@@ -142,6 +142,7 @@ final class DatabaseCopy implements AutoCloseable {
 
     /** Copies a snapshot and starts to record the later changes. Returns the number of rows. */
     long copyRows() throws SQLException, InterruptedException {
+        List<String> indexes = target.dropIndexes();
         ChangeLogTriggers.install(source);
         source.execute("begin isolation level repeatable read");
         source.execute(ChangeLogTriggers.DROP_CHANGES);
@@ -153,6 +154,7 @@ final class DatabaseCopy implements AutoCloseable {
                     table.name() + " (" + table.columns() + ")");
         }
         source.execute("commit");
+        target.executeAll(indexes);
         for (CopiedTable table : tables) {
             String name = table.name();
             target.execute("create index on " + name + " (anvil_move.row_hash(" + name.replace("public.", "") + ".*))");

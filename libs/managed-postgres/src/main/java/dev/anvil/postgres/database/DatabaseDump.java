@@ -92,7 +92,6 @@ public final class DatabaseDump {
             List<CopiedTable> tables = CopiedTable.allOf(target);
             target.execute("begin");
             List<String> foreignKeys = target.dropForeignKeys();
-            // Building an index sorts, whereas inserting into one that exceeds the memory reads a page for each row.
             List<String> indexes = target.dropIndexes();
             List<String> analyses = new ArrayList<>();
             // Migrations insert some rows.

@@ -147,7 +147,10 @@ public final class PostgresSession implements AutoCloseable {
         return additions;
     }
 
-    /** Drops the indexes that belong to no constraint, and returns the statements that build them again. */
+    /**
+     * Drops the indexes that belong to no constraint, and returns the statements that build them again. Building an
+     * index sorts, whereas inserting into one that exceeds the memory reads a page for each row.
+     */
     List<String> dropIndexes() throws SQLException {
         String indexes = """
                 from pg_class where relkind in ('i', 'I') and relnamespace = 'public'::regnamespace
