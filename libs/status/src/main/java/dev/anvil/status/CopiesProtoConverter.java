@@ -52,7 +52,8 @@ public final class CopiesProtoConverter {
                             case BEHIND -> StandbyDescription.State.STATE_BEHIND;
                             case FAILED -> StandbyDescription.State.STATE_FAILED;
                         })
-                .setSameMachine(standby.sameMachine());
+                .setSameMachine(standby.sameMachine())
+                .setProgress(standby.progress());
         Optional.ofNullable(standby.lagBytes()).ifPresent(message::setLagBytes);
         Optional.ofNullable(standby.member()).ifPresent(member -> message.setMember(message(member)));
         return message.build();
@@ -119,7 +120,8 @@ public final class CopiesProtoConverter {
                 },
                 message.hasLagBytes() ? message.getLagBytes() : null,
                 message.getSameMachine(),
-                message.hasMember() ? member(message.getMember()) : null);
+                message.hasMember() ? member(message.getMember()) : null,
+                message.getProgress());
     }
 
     private static Standby.Member member(MemberDescription message) {

@@ -158,11 +158,13 @@ public final class CatalogueCopiesReader {
     private static Standby standbyOnDrive(JsonNode location, List<Standby> connected) {
         String name = location.required("name").asString();
         String folder = location.required("folder").asString();
+        String progress = location.path("progress").asString("");
+        Standby.State unconnected = progress.isEmpty() ? Standby.State.FAILED : Standby.State.BEHIND;
         return connected.stream()
                 .filter(standby -> standby.name().equals(name))
                 .findFirst()
                 .map(standby -> new Standby(name, folder, standby.state(), standby.lagBytes(), true))
-                .orElseGet(() -> new Standby(name, folder, Standby.State.FAILED, null, true));
+                .orElseGet(() -> new Standby(name, folder, unconnected, null, true, null, progress));
     }
 
     /** All members connect from 127.0.0.1 and with the same name, so only the slot tells them apart. */

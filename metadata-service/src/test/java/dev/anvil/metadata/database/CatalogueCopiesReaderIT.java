@@ -24,7 +24,8 @@ class CatalogueCopiesReaderIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String LOCATION = """
             {"host": "node1", "folder": "/data/postgres", "freeBytes": 5, "wantedStandbys": 3, "standbys": [
-              {"name": "walreceiver", "folder": "/data/1/catalogue"}, {"name": "gone", "folder": "/data/2/catalogue"}]}""";
+              {"name": "walreceiver", "folder": "/data/1/catalogue"}, {"name": "gone", "folder": "/data/2/catalogue"},
+              {"name": "new", "folder": "/data/3/catalogue", "progress": "1 GiB of 2 GiB"}]}""";
 
     @Test
     void countsOnlyStandbysThatConfirmCommits(@TempDir Path folder) throws IOException {
@@ -54,7 +55,8 @@ class CatalogueCopiesReaderIT {
                 assertThat(included.copies()).isEqualTo("1 of 3 synchronous copies");
                 assertThat(included.standbys())
                         .extracting(Standby::state)
-                        .containsExactly(Standby.State.SYNCHRONOUS, Standby.State.FAILED);
+                        .containsExactly(Standby.State.SYNCHRONOUS, Standby.State.FAILED, Standby.State.BEHIND);
+                assertThat(included.standbys().getLast().note()).isEqualTo("1 GiB of 2 GiB");
             }
 
             await().atMost(LIMIT).until(() -> read(primary, "plain").synchronousStandbys() == 0);

@@ -71,6 +71,7 @@ final class DriveServer {
     private final Thread thread;
     private volatile State state;
     private volatile boolean stopping;
+    private volatile String copyProgress = "nothing is copied yet";
     private volatile Optional<ProcessHandle> process = Optional.empty();
 
     DriveServer(
@@ -96,6 +97,15 @@ final class DriveServer {
 
     State state() {
         return state;
+    }
+
+    /** Returns what the server does before it connects to the primary, or an empty text. */
+    String progress() {
+        return switch (state) {
+            case COPYING -> "it is being created: " + copyProgress;
+            case STARTING -> "it is still starting";
+            case RUNNING, ENDED, FAILED, AHEAD -> "";
+        };
     }
 
     /** Returns whether the server runs or is on its way to. */
@@ -148,7 +158,10 @@ final class DriveServer {
                 tools,
                 inPlace ? this::deleteEarlierCopy : () -> {},
                 Map.of(StandbyName.FILE, name()),
-                progress -> LOG.info("Creating a copy of the catalogue: {}: {}", folder.root(), progress));
+                progress -> {
+                    copyProgress = progress;
+                    LOG.info("Creating a copy of the catalogue: {}: {}", folder.root(), progress);
+                });
         DurableFile.write(folder.root().resolve(VERIFIED_FILE), "");
     }
 

@@ -562,6 +562,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         drives.active()
                 .forEach(standby -> standbys.addObject()
                         .put("name", standby.name())
+                        .put("progress", standby.server().progress())
                         .put(
                                 "folder",
                                 standby.place()

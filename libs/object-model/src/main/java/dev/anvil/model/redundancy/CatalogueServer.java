@@ -34,6 +34,7 @@ public record CatalogueServer(
      * @param lagBytes how much of the log it has not applied yet; null if that is not known
      * @param sameMachine whether it is known to run on the machine of the primary
      * @param member null unless another node runs it, whose name it then has
+     * @param progress what a copy on a drive does before it connects to the primary, or empty
      */
     public record Standby(
             String name,
@@ -41,7 +42,8 @@ public record CatalogueServer(
             State state,
             @Nullable Long lagBytes,
             boolean sameMachine,
-            @Nullable Member member) {
+            @Nullable Member member,
+            String progress) {
         /**
          * The node of a standby.
          *
@@ -80,6 +82,16 @@ public record CatalogueServer(
             this(name, folder, state, lagBytes, sameMachine, null);
         }
 
+        public Standby(
+                String name,
+                String folder,
+                State state,
+                @Nullable Long lagBytes,
+                boolean sameMachine,
+                @Nullable Member member) {
+            this(name, folder, state, lagBytes, sameMachine, member, "");
+        }
+
         public boolean confirmsCommits() {
             return state == State.SYNCHRONOUS || state == State.CONNECTED;
         }
@@ -95,10 +107,10 @@ public record CatalogueServer(
             return member != null && member.role() == role;
         }
 
-        /** Returns what its state does not tell about a member, or an empty text. */
+        /** Returns what its state does not tell, or an empty text. */
         public String note() {
             if (member == null) {
-                return "";
+                return progress;
             }
             if (!member.failure().isEmpty()) {
                 return member.failure();
