@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class Scrub {
     private final LongAdder verifiedBytes = new LongAdder();
     private volatile ScrubProgress progress;
     private Instant saved;
-    private Instant nextPortion = Instant.EPOCH;
+    private Instant nextPortion;
     private long portionBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
@@ -83,9 +84,11 @@ final class Scrub {
         this.pacer = new Pacer(directory.space().budget(), () -> Urgency.BACKGROUND, stall, driveIsOpen);
         this.progress = ScrubProgress.readFrom(directory);
         this.saved = clock.instant();
+        // The clock may have been wrong before the restart.
+        this.nextPortion = Collections.min(List.of(progress.restsUntil(), saved.plus(Duration.ofDays(2))));
     }
 
-    /** Returns the time until the next portion; zero if a restart has interrupted the scrub. */
+    /** Returns the time until the next portion; zero if a restart has interrupted one. */
     Duration dueIn() {
         Instant due = progress.after() != 0 ? nextPortion : DailyWindow.LOCAL.next(progress.finished(), every);
         Duration left = Duration.between(clock.instant(), due);
@@ -117,6 +120,7 @@ final class Scrub {
         try {
             for (Segment segment : remainingSegments()) {
                 if (portionBytes >= dailyBytes / directory.driveCount() && hasPassed(MIN_DAILY_TIME, began)) {
+                    progress = progress.restingUntil(nextPortion);
                     return;
                 }
                 Optional<List<ShardRecord>> live = contents.liveRecords(segment, pacer::proceed);

@@ -15,15 +15,24 @@ import java.time.Instant;
  * @param after the packed location of the last unit that the current scrub has verified; 0 between scrubs
  * @param lastSegment the number of the newest segment at the beginning of the current scrub
  * @param finished when the last complete scrub ended
+ * @param restsUntil the end of the pause after a complete portion, which a restart must not shorten
  */
-record ScrubProgress(long after, int lastSegment, Instant finished) {
-    static final ScrubProgress NONE = new ScrubProgress(0, 0, Instant.EPOCH);
+record ScrubProgress(long after, int lastSegment, Instant finished, Instant restsUntil) {
+    static final ScrubProgress NONE = new ScrubProgress(0, 0, Instant.EPOCH, Instant.EPOCH);
 
     /** The name is fixed, because listing the folder of a large drive every minute would be expensive. */
     private static final String NAME = "scrub-progress";
 
     /** The line is padded to this size, so that one write within a sector replaces all of it. */
     private static final int SIZE = 128;
+
+    ScrubProgress(long after, int lastSegment, Instant finished) {
+        this(after, lastSegment, finished, Instant.EPOCH);
+    }
+
+    ScrubProgress restingUntil(Instant time) {
+        return new ScrubProgress(after, lastSegment, finished, time);
+    }
 
     static ScrubProgress readFrom(DriveDirectory directory) {
         try (DriveFile file = directory.openReadOnly(NAME)) {
@@ -49,20 +58,21 @@ record ScrubProgress(long after, int lastSegment, Instant finished) {
     }
 
     private void writeTo(DriveFile file) throws IOException {
-        String line = after + "/" + lastSegment + " " + finished;
+        String line = after + "/" + lastSegment + " " + finished + " " + restsUntil;
         file.write(0, StandardCharsets.UTF_8.encode(line + " ".repeat(SIZE - 1 - line.length()) + "\n"));
         file.sync();
     }
 
     private static ScrubProgress parse(String text) {
-        String[] fields = text.strip().split(" ", 2);
-        if (fields.length < 2 || !text.endsWith("\n")) {
+        String[] fields = text.strip().split(" ", 3);
+        if (fields.length < 3 || !text.endsWith("\n")) {
             return NONE;
         }
         Instant finished = Instant.parse(fields[1]);
         String[] position = fields[0].split("/", 2);
         return position.length < 2
                 ? NONE
-                : new ScrubProgress(Long.parseLong(position[0]), Integer.parseInt(position[1]), finished);
+                : new ScrubProgress(
+                        Long.parseLong(position[0]), Integer.parseInt(position[1]), finished, Instant.parse(fields[2]));
     }
 }

@@ -45,6 +45,8 @@ class ScrubTest {
         scrub.run();
         assertThat(scrub.verifiedBytes()).isBetween(100_000L, 2L * (64 << 10));
         assertThat(fixture.now.plus(scrub.dueIn())).isEqualTo(began.plus(Duration.ofDays(1)));
+        Scrub restarted = fixture.drive.newScrub(WEEK, 100_000, () -> true);
+        assertThat(restarted.dueIn()).isEqualTo(scrub.dueIn());
         scrub.run();
         assertThat(scrub.verifiedBytes()).isEqualTo(60 * UNIT);
         assertThat(fixture.now.plus(scrub.dueIn())).isEqualTo(began.plus(WEEK));
