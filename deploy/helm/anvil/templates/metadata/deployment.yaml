@@ -59,7 +59,8 @@ spec:
           ports:
             - { name: grpc, containerPort: 50061 }
             - { name: management, containerPort: 20062 }
-          {{- include "anvil.probes" . | nindent 10 }}
+          # The start includes the migrations, which may take up to a day in a large catalogue.
+          {{- include "anvil.probes" . | replace "failureThreshold: 300" "failureThreshold: 43200" | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
