@@ -118,5 +118,5 @@ begin
         start := start + shape.total;
     end loop;
     -- The census expects no blobs with old ids.
-    update census_range set row_count = null, topology = null;
+    update census_range set topology = null;
 end $$;
