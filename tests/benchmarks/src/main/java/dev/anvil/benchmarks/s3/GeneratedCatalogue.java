@@ -18,13 +18,15 @@ import java.util.Objects;
 record GeneratedCatalogue(AnvilProcess node, int objects) {
     static final int MIN_OBJECTS = 10_000;
     static final int EVENT_BYTES = 4 << 10;
-    private static final int OBJECTS_PER_SMALL_BUCKET = 2_000;
+    private static final int OBJECTS_PER_BUCKET = 2_000;
+    private static final int MAX_BUCKETS_OF_TENANT = 10_000;
+    private static final List<String> LARGE_BUCKETS = List.of("events", "photos", "documents", "one-key", "markers");
 
     void generate() throws IOException {
         if (number("select count(*) from (select from object_version limit 1) as any_row") > 0) {
             throw new IOException("the store has objects: a generated catalogue needs a new instance");
         }
-        for (String bucket : List.of("events", "photos", "documents", "one-key", "markers")) {
+        for (String bucket : LARGE_BUCKETS) {
             try (S3Session session = session(bucket)) {
                 session.createBucket();
                 if (!bucket.equals("events") && !bucket.equals("photos")) {
@@ -47,7 +49,8 @@ record GeneratedCatalogue(AnvilProcess node, int objects) {
     }
 
     void addSmallBuckets() throws IOException {
-        for (int bucket = 0; bucket < objects / OBJECTS_PER_SMALL_BUCKET; bucket++) {
+        int buckets = Math.min(objects / OBJECTS_PER_BUCKET, MAX_BUCKETS_OF_TENANT);
+        for (int bucket = LARGE_BUCKETS.size(); bucket < buckets; bucket++) {
             try (S3Session session = session("project-" + bucket)) {
                 session.createBucket();
                 session.put("README", new byte[0]);
