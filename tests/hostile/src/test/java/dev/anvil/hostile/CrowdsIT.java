@@ -508,6 +508,9 @@ class CrowdsIT {
         });
         try {
             awaitArrival(running);
+            // The handshakes leave work for the compilers and the collectors of both sides.
+            long connected = completed.get();
+            await().until(() -> completed.get() > connected + 20_000);
             long start = System.nanoTime();
             long before = completed.get();
             await().until(() -> completed.get() > before + 20_000);
