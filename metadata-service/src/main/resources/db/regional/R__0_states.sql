@@ -11,6 +11,11 @@ create or replace function blob_live() returns smallint immutable parallel safe 
 create or replace function blob_dead() returns smallint immutable parallel safe return 2;
 create or replace function blob_forgotten() returns smallint immutable parallel safe return 3;
 
+-- For queries by id. This form hides the index blob_dead, which the planner would read whole after a mass deletion,
+-- because its statistics still show it as empty.
+create or replace function is_dead(p_state smallint) returns boolean immutable parallel safe
+return p_state - blob_dead() = 0;
+
 -- object_version.retention_mode
 create or replace function retention_governance() returns smallint immutable parallel safe return 1;
 create or replace function retention_compliance() returns smallint immutable parallel safe return 2;

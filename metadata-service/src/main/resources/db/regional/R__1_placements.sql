@@ -23,7 +23,8 @@ language sql immutable parallel safe
 as $$ select string_agg(packed, '' order by slot) from slots_of(p_blob, p_placement) $$;
 
 -- Whether a blob has this shard on the drive, and the id of the shard is derived from its own. Such ids differ in
--- twelve bits, so the planner, which inlines this function, finds the blob among the few of that millisecond.
+-- twelve bits, so the planner, which inlines this function, finds the blob among the few of that millisecond. Callers
+-- must disable hash and merge joins, because the planner expects many blobs in that range, and would read all instead.
 create or replace function has_derived_shard(p_blob uuid, p_placement bytea, p_drive uuid, p_shard uuid) returns boolean
 language sql immutable parallel safe as $$
     select p_blob between overlay(p_shard::text placing '7000-8000-000000000000' from 15)::uuid

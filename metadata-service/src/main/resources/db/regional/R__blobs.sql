@@ -106,7 +106,7 @@ begin
     perform from blob where blob_id = any (p_blobs || retired) order by blob_id for update;
     with released as (
         update blob r set dead_at = (select dead_at from blob where blob_id = r.retired_from), retired_from = null
-        where r.blob_id = any (retired) and r.state = blob_dead()
+        where r.blob_id = any (retired) and is_dead(r.state)
             and (select state from blob where blob_id = r.retired_from) = blob_dead()
         returning r.blob_id
     ), no_longer_kept as (
@@ -117,14 +117,14 @@ begin
     -- Shards on lost drives were not really deleted. If such a drive returns, its sweep must expect them.
     insert into abandoned_shards as a
     select drive_id, count(*) from blob d, slots_of(d.blob_id, d.placement)
-    where lost <> '{}' and d.blob_id = any (p_blobs) and d.state = blob_dead() and drive_id = any (lost)
+    where lost <> '{}' and d.blob_id = any (p_blobs) and is_dead(d.state) and drive_id = any (lost)
         and shard_id = any (p_shards)
     group by drive_id order by drive_id
     on conflict (drive_id) do update set shards = a.shards + excluded.shards;
     delete from stray_shard s
     where s.shard_id = any (p_shards)
         and exists (select from blob b where b.blob_id = s.blob_id and b.blob_id = any (p_blobs)
-            and b.state = blob_dead());
+            and is_dead(b.state));
     update blob b set
         placement = case when remaining.none then '' else remaining.placement end,
         state = case when remaining.none then blob_forgotten() else blob_dead() end
@@ -135,7 +135,7 @@ begin
                 case when (d.blob_id, s.shard_id) in (select * from unnest(p_owners, p_shards))
                     then nothing else s.packed end as slot
             from blob d, slots_of(d.blob_id, d.placement) s
-            where d.blob_id = any (p_blobs) and d.state = blob_dead()
+            where d.blob_id = any (p_blobs) and is_dead(d.state)
         ) as slots
         group by blob_id
     ) as remaining
@@ -257,7 +257,8 @@ end $$;
 -- Notes damage for every live blob that has one of these shards on the drive, and returns the number of shards whose
 -- damage is new. The census does not count such a shard until it is replaced, or a repair has found it intact.
 create or replace function note_broken_shards(p_drive uuid, p_shards uuid[], p_quiet interval) returns integer
-language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off
+set enable_hashjoin = off set enable_mergejoin = off set jit = off as $$
 declare
     broken uuid;
     shard uuid;
@@ -289,7 +290,8 @@ end $$;
 -- and in no placement.
 create or replace function garbage_shards(p_drive uuid, p_shards uuid[], p_births timestamptz[], p_sweep_age interval)
 returns setof uuid language plpgsql stable
-set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off
+set enable_hashjoin = off set enable_mergejoin = off set jit = off as $$
 begin
     return query
     select s.id

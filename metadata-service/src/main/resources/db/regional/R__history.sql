@@ -117,7 +117,7 @@ begin
         join unnest(p_versions) with ordinality as version on version.ordinality = released.owner
         where k.blob_id = released.id;
     end if;
-    return (select coalesce(sum(length), 0) from blob where blob_id = any (blobs) and state = blob_dead());
+    return (select coalesce(sum(length), 0) from blob where blob_id = any (blobs) and is_dead(state));
 end $$;
 
 -- A time that still holds rows although it is no longer needed; null if there is none.

@@ -264,7 +264,10 @@ begin
     if done.failing then
         -- Later changes of the key were copied at the same time. The other store must get them again.
         perform add_unreplicated_version(o, true, true, false, p_replication) from object_version o
-        where o.bucket_id = p_bucket and o.key = p_key and (o.latest or o.version_id = done.version_id);
+        where o.bucket_id = p_bucket and o.key = p_key and not o.latest and o.version_id = done.version_id;
+        -- No index has both kinds of version, so one statement would read the whole table.
+        perform add_unreplicated_version(o, true, true, false, p_replication) from object_version o
+        where o.bucket_id = p_bucket and o.key = p_key and o.latest;
     end if;
     update replicated_bucket r set retry_at = null, failures = 0, last_error = null
     where r.bucket_id = p_bucket and r.replication_id = p_replication and r.failures > 0;

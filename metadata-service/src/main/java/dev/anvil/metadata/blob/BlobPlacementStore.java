@@ -102,7 +102,7 @@ public final class BlobPlacementStore {
         }
         return database.statement(jdbc -> jdbc.sql("""
                         with held as (
-                            select blob_id from blob where blob_id = any (?) and state = blob_dead()
+                            select blob_id from blob where blob_id = any (?) and is_dead(state)
                             order by blob_id for no key update)
                         update blob set dead_at = clock_timestamp() from held where blob.blob_id = held.blob_id
                         returning blob.blob_id""")

@@ -70,7 +70,13 @@ class ShapeCostIT {
             insert into bucket (bucket_id, versioning) select md5(i::text)::uuid, 0 from generate_series(1, ?) as i
             returning bucket_id)
         insert into bucket_usage select bucket_id, 1, 1, 1, 0 from added""", Math.min(rows / 2, 10_000));
+            catalogue.database.update("""
+        insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
+        select rpad(lpad(i::text, 12, '0'), 32, '0')::uuid, 1, now(), 1, 4096, 1, 0, blob_live(), sha256('')
+        from generate_series(1, ?) as i""", rows);
             catalogue.database.update("vacuum analyze");
+            // A mass deletion that the statistics do not show yet.
+            catalogue.database.update("update blob set state = blob_dead(), refs = 0, dead_at = now()");
             return catalogue.database.transaction(_ -> measure(catalogue, shapes, rows));
         }
     }
@@ -105,6 +111,9 @@ class ShapeCostIT {
                 "list_objects(:bucket, 'f/', '', '', 100, 500)",
                 "list_versions(:bucket, 'f/', '/', '', null, 100, null)",
                 "list_versions(:bucket, '', '', 'f/key', '00000000000000000000000000000200', 100, null)",
+                "note_broken_shards(:bucket, array[:bucket], '1 minute')",
+                "garbage_shards(:bucket, array[:bucket], '{epoch}', '1 day')",
+                "forget_shards(array[:bucket], array[:bucket], array[:bucket])",
                 "list_edits(:bucket, 'f/key', 100)",
                 "visible_version(:bucket, :past, 'f/key', null)",
                 "list_layers(:bucket, :past, 'f/', '/', '', 100, 500)",
