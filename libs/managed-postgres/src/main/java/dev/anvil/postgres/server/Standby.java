@@ -44,6 +44,8 @@ public final class Standby {
                     primary_conninfo = '%s application_name=%s'
                     primary_slot_name = '%s'
                     wal_retrieve_retry_interval = %dms
+                    # Follows each checkpoint of the primary soon. After a failover, pg_rewind fetches all older log.
+                    checkpoint_timeout = 30s
                     """.formatted(LocalServer.connectionString(port), name, slot, retry.toMillis());
         }
     }
