@@ -282,7 +282,7 @@ public final class Admission {
         public boolean park(long bytes) {
             lock.lock();
             try {
-                if (!hasRoom(bytes, 2)) {
+                if (!hasRoom(bytes, 2) || bytes > memory.freeBytes()) {
                     // Short downloads do not ask for room, so stalled ones could otherwise keep it for a day.
                     var _ = makeRoom(2);
                     return false;
