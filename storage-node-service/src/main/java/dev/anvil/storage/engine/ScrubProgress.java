@@ -65,14 +65,14 @@ record ScrubProgress(long after, int lastSegment, Instant finished, Instant rest
 
     private static ScrubProgress parse(String text) {
         String[] fields = text.strip().split(" ", 3);
-        if (fields.length < 3 || !text.endsWith("\n")) {
+        if (fields.length < 2 || !text.endsWith("\n")) {
             return NONE;
         }
         Instant finished = Instant.parse(fields[1]);
+        Instant restsUntil = fields.length > 2 ? Instant.parse(fields[2]) : Instant.EPOCH;
         String[] position = fields[0].split("/", 2);
         return position.length < 2
                 ? NONE
-                : new ScrubProgress(
-                        Long.parseLong(position[0]), Integer.parseInt(position[1]), finished, Instant.parse(fields[2]));
+                : new ScrubProgress(Long.parseLong(position[0]), Integer.parseInt(position[1]), finished, restsUntil);
     }
 }
