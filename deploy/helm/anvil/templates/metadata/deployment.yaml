@@ -10,6 +10,7 @@ spec:
   {{- with include "anvil.replicas" $c }}
   {{ . }}
   {{- end }}
+  progressDeadlineSeconds: 86400
   strategy:
     rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
   selector:

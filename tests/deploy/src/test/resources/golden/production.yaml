@@ -1465,6 +1465,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
 spec:
+  progressDeadlineSeconds: 86400
   strategy:
     rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
   selector:
@@ -1600,10 +1601,11 @@ spec:
           ports:
             - { name: grpc, containerPort: 50061 }
             - { name: management, containerPort: 20062 }
+          # The start includes the migrations, which may take up to a day in a large catalogue.
           startupProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 43200
           livenessProbe:
             httpGet: { path: /actuator/health/liveness, port: management }
             periodSeconds: 5
