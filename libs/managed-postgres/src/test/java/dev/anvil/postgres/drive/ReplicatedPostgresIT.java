@@ -314,7 +314,7 @@ class ReplicatedPostgresIT {
         start(drives.subList(0, 1), KEY);
         stop();
         Consumer<String> interrupt = step -> {
-            if (step.startsWith("PostgreSQL on")) {
+            if (step.startsWith("copies of the catalogue on")) {
                 Thread.currentThread().interrupt();
             }
         };
