@@ -14,6 +14,19 @@ create or replace function require_audit_of(p_drive uuid) returns void language 
     on conflict (drive_id) do update set audit_round = excluded.audit_round
 $$;
 
+-- A drive that was away during its required round gets the round 0, and needs another one when it returns. To wait for
+-- it instead would keep the round open for ever if the drive is dead.
+create or replace function postpone_audit_of(p_absent uuid[]) returns void language sql as $$
+    insert into unverified_drive (drive_id, audit_round)
+    select id, 0 from unnest(p_absent) as id
+    where exists (select from unverified_drives() where drive_id in (id, all_drives()))
+    order by id
+    on conflict (drive_id) do update set audit_round = 0
+$$;
+
+create or replace function postponed_audits(p_present uuid[]) returns setof unverified_drive language sql stable
+as $$ select * from unverified_drive where audit_round = 0 and drive_id = any (p_present) $$;
+
 -- Deletions are halted after every kind of restore. The catalogue may then refer to shards that were deleted since.
 create or replace function require_audit_after_restore() returns trigger language plpgsql as $$
 begin

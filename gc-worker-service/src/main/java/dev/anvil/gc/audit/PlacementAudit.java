@@ -133,9 +133,9 @@ final class PlacementAudit implements BackgroundTask.Work {
 
     /** Returns the rest of the range. */
     private Optional<Progress> checkPage(Progress progress, Set<DriveId> readable) {
-        AuditRange range = progress.range();
         RangeComparer.Result summaries = comparer.compare(progress.fromMillis(), readable);
         ShardRange part = summaries.range();
+        AuditRange range = withAbsentDrives(progress.range(), part, readable);
         PlacementComparison comparison = PlacementComparison.of(
                 summaries.differing().stream().flatMap(drive -> placementsOn(drive, part)), inspector::missing);
         comparison.missing().forEach(this::report);
@@ -159,6 +159,13 @@ final class PlacementAudit implements BackgroundTask.Work {
             var _ = callOnce(() -> census.finishAuditRange(range));
         }
         return Optional.empty();
+    }
+
+    private static AuditRange withAbsentDrives(AuditRange range, ShardRange part, Set<DriveId> readable) {
+        Set<String> absent = new HashSet<>(part.getDrivesMap().keySet());
+        readable.forEach(drive -> absent.remove(drive.toString()));
+        range.getAbsentDriveIdsList().forEach(absent::remove);
+        return range.toBuilder().addAllAbsentDriveIds(absent).build();
     }
 
     private static Stream<ShardPlacement> placementsOn(DriveId drive, ShardRange part) {

@@ -71,6 +71,9 @@ class PlacementAuditTest {
         assertThat(audit.run()).as("no further range is due").isEqualTo(Duration.ofSeconds(5));
         assertThat(census.requestedAudits).contains(Optional.of(drive));
         assertThat(census.finishedRanges).hasSize(1);
+        assertThat(census.finishedRanges.getFirst().getAbsentDriveIdsList())
+                .hasSize(10)
+                .doesNotContain(drive.toString());
     }
 
     @Test

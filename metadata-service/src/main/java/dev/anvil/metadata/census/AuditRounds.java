@@ -2,6 +2,8 @@ package dev.anvil.metadata.census;
 
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
+import dev.anvil.catalogue.peer.CensusProtoConverter;
+import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -11,6 +13,8 @@ import dev.anvil.model.DriveId;
 import dev.anvil.runtime.message.UuidBytes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
@@ -47,6 +51,13 @@ public final class AuditRounds {
                 where id not in (select drive_id from unverified_drives())""", incomplete.value());
     }
 
+    /** Begins a round for those of these drives that were away during the one that they needed. */
+    public void beginPostponed(DriveTopology present) {
+        database.call(
+                "select count(require_audit_of(drive_id)) from postponed_audits(?)",
+                ids(present.byId().keySet()));
+    }
+
     /** Returns a range that the present round lacks, or that no worker has taken within this interval. */
     public Optional<AuditRange> take(Duration interval) {
         return database.statement(jdbc -> jdbc.sql(
@@ -62,6 +73,8 @@ public final class AuditRounds {
 
     /** The range may have been split meanwhile. If it has absorbed another one, it stays unverified. */
     public void finish(AuditRange range) {
+        database.call(
+                "select postpone_audit_of(?)", ids(read(range.getAbsentDriveIdsList(), CensusProtoConverter::drives)));
         database.statement(jdbc -> jdbc.sql("""
                         update census_range set verified_round = :round
                         where after_id between :after and :last and last_id <= :last
@@ -72,14 +85,23 @@ public final class AuditRounds {
                 .update());
     }
 
-    static Unverified unverified(JdbcClient jdbc) {
+    /** Returns an array that counts as one parameter. */
+    private static Object ids(Set<DriveId> drives) {
+        return drives.stream().map(DriveId::value).toArray(UUID[]::new);
+    }
+
+    static Unverified unverified(JdbcClient jdbc, DriveTopology present) {
         return jdbc.sql("""
                         select *, (select avg((verified_round >= round)::integer) from census_range) as share
                         from (
                             select count(*) as drives, bool_or(drive_id = all_drives()) as is_all,
                                 max(audit_round) as round
-                            from unverified_drives()) as unverified
+                            from (
+                                select * from unverified_drives()
+                                union all select drive_id, census.audit_round + 1 from postponed_audits(?), census
+                            ) as drive) as unverified
                         where drives > 0""")
+                .param(ids(present.byId().keySet()))
                 .query((row, _) -> new Unverified(
                         row.getBoolean("is_all") ? Integer.MAX_VALUE : row.getInt("drives"), row.getDouble("share")))
                 .optional()

@@ -83,7 +83,7 @@ public final class CensusReader {
                 .toList();
         counts.keySet().forEach(key -> bounds.add(BlobTally.tolerance(key)));
         Tolerance survives = bounds.stream().reduce(Tolerance::min).orElse(Tolerance.NONE);
-        AuditRounds.Unverified unverified = AuditRounds.unverified(jdbc);
+        AuditRounds.Unverified unverified = AuditRounds.unverified(jdbc, topologies.present());
         double share = Math.min(unverified.verifiedShare(), countedShare(jdbc, topologies, hasReadAll));
         return withProgress(jdbc, unverified.subtractFrom(survives), histogram, share).toBuilder()
                 .addAllNeededDrives(neededDrives(jdbc, List.of(unsettled, changed)))

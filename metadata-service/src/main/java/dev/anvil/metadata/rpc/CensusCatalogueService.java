@@ -83,7 +83,10 @@ final class CensusCatalogueService extends CensusCatalogueImplBase {
             counter.forgetLosses(read(request.getAwaitedDrivesList(), CensusProtoConverter::drives));
             return request.getSkipCount()
                     ? counter.shareLosses(drives)
-                    : steps.get(drives, () -> counter.advance(drives));
+                    : steps.get(drives, () -> {
+                        audit.beginPostponed(drives);
+                        return counter.advance(drives);
+                    });
         });
     }
 

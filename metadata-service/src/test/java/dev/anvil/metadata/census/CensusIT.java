@@ -451,6 +451,31 @@ class CensusIT {
     }
 
     @Test
+    void aDriveThatWasAwayAfterARestoreCountsOnlyAfterItsOwnAudit() {
+        put(30, SPREAD);
+        readable.remove(0);
+        countAll();
+        sql("update catalogue set halted_at = now(); update catalogue set halted_at = null");
+        for (AuditRange range : takeAudits()) {
+            audit.finish(
+                    range.toBuilder().addAbsentDriveIds(drive(0).toString()).build());
+        }
+        audit.beginPostponed(topology());
+        assertThat(read().survives().disks()).isOne();
+        assertThat(read().isCounting()).isFalse();
+
+        connect(0, true);
+        countAll();
+        assertThat(read().survives().disks()).as("before the audit begins").isOne();
+        audit.beginPostponed(topology());
+        assertThat(read().survives().disks()).as("during the audit").isOne();
+
+        takeAudits().forEach(audit::finish);
+        audit.beginPostponed(topology());
+        assertThat(read().survives().disks()).isEqualTo(2);
+    }
+
+    @Test
     void onlyTheFirstReportAboutALiveBlobIsANewFinding() {
         List<BlobLayout> blobs = put(2, SPREAD);
         CATALOGUE.deleteForGood(bucket, blobs.getFirst().blob().toString());
