@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +84,8 @@ final class Scrub {
         this.progress = ScrubProgress.readFrom(directory);
         this.saved = clock.instant();
         // The clock may have been wrong before the restart.
-        this.nextPortion = Collections.min(List.of(progress.restsUntil(), saved.plus(Duration.ofDays(2))));
+        this.nextPortion =
+                progress.restsUntil().isAfter(saved.plus(Duration.ofDays(2))) ? saved : progress.restsUntil();
     }
 
     /** Returns the time until the next portion; zero if a restart has interrupted one. */

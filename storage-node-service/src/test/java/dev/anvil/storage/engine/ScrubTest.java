@@ -53,6 +53,15 @@ class ScrubTest {
     }
 
     @Test
+    void restThatAWrongClockHasSetEndsWithTheNextStart() {
+        fixture.fill(60, UNIT);
+        fixture.disk.onRead(_ -> fixture.now = fixture.now.plusSeconds(600));
+        fixture.drive.newScrub(WEEK, 100_000, () -> true).run();
+        fixture.now = fixture.now.minus(WEEK);
+        assertThat(fixture.drive.newScrub(WEEK, 100_000, () -> true).dueIn()).isZero();
+    }
+
+    @Test
     void fastDiskReadsMoreThanThePortion() {
         fixture.fill(60, UNIT);
         Scrub scrub = fixture.drive.newScrub(WEEK, 100_000, () -> true);
