@@ -547,10 +547,16 @@ public final class Failover {
     }
 
     private boolean othersSuffice() {
+        return membersBehind().isEmpty();
+    }
+
+    /** Returns the other standbys that are not known to keep up with the primary. */
+    public synchronized List<String> membersBehind() {
         Set<String> current = primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());
         return roster.members().stream()
                 .map(CatalogueMember::id)
-                .allMatch(id -> id.equals(self.id()) || roster.isPrimary(id) || current.contains(id));
+                .filter(id -> !id.equals(self.id()) && !roster.isPrimary(id) && !current.contains(id))
+                .toList();
     }
 
     private @Nullable FailoverStep stepOfPrimary() {

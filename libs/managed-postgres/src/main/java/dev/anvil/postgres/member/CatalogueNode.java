@@ -223,6 +223,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
             }
             case FailoverStep.Follow(boolean confirms) -> {
                 boolean makesProgress = server.follow(current.self().id(), confirms, upstream.port());
+                server.keepLogFor(current.membersBehind());
                 current.followed(makesProgress, !makesProgress && server.needsRemovedLog(upstream.port()));
             }
             case FailoverStep.Promote(int timeline) -> current.promoted(server.promote(timeline, current.roster()));
@@ -245,7 +246,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     private void copy(Failover current, CopyReason reason, boolean mayDeleteFirst)
             throws IOException, SQLException, InterruptedException {
-        server.copy(upstream.port(), mayDeleteFirst, progress -> {
+        server.copy(current.self().id(), upstream.port(), mayDeleteFirst, progress -> {
             LOG.info("Copying the catalogue to this node, because {}: {}", reason.text(), progress);
             current.setCopyProgress("it is being copied, because " + reason.text() + ": " + progress);
         });

@@ -157,7 +157,7 @@ final class MemberServer {
     }
 
     /** @param upstreamPort leads to the primary */
-    void copy(int upstreamPort, boolean mayDeleteFirst, Consumer<String> progress)
+    void copy(String id, int upstreamPort, boolean mayDeleteFirst, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         // The old data must confirm nothing, because its log is not a part of the primary's.
         kill();
@@ -165,6 +165,7 @@ final class MemberServer {
         try (ControlSession onPrimary = new ControlSession(primary)) {
             // After a long absence, the member's own slot may be close to its limit.
             onPrimary.keepLogForCopy();
+            onPrimary.advanceToCopy(slot(id));
             Standby.copy(primary, tools, () -> requireRoom(onPrimary, mayDeleteFirst), Map.of(), progress);
         }
         // The log of the former data may have been longer.
@@ -209,6 +210,14 @@ final class MemberServer {
             throw new IOException("its PostgreSQL makes no progress, and is restarted");
         }
         return makesProgress;
+    }
+
+    /** A standby keeps the log for members that are behind or away, so that they can follow it after a failover. */
+    void keepLogFor(List<String> ids) throws SQLException {
+        if (!ids.isEmpty() || !slots.isEmpty()) {
+            slots = ids.stream().map(MemberServer::slot).toList();
+            session().keepLogFor(SLOT_PREFIX, slots);
+        }
     }
 
     /** Asks the primary about a standby that has run out of log, and has received nothing for a while. */

@@ -93,6 +93,15 @@ public final class ControlSession implements AutoCloseable {
         execute("select pg_create_physical_replication_slot('copy_' || pg_backend_pid(), true, true)");
     }
 
+    /** Lets a slot give up the log before {@link #keepLogForCopy}. */
+    public void advanceToCopy(String slot) {
+        execute("""
+                select pg_replication_slot_advance(own.slot_name, fresh.restart_lsn)
+                from pg_replication_slots own, pg_replication_slots fresh
+                where own.slot_name = ? and not own.active and own.wal_status in ('reserved', 'extended')
+                  and fresh.slot_name = 'copy_' || pg_backend_pid() and own.restart_lsn < fresh.restart_lsn""", slot);
+    }
+
     /** Leaves the slots that are still connected, and those that an operator has created. */
     public void dropSlotsExcept(String prefix, Set<String> kept) {
         execute("""
@@ -100,7 +109,7 @@ public final class ControlSession implements AutoCloseable {
                 where starts_with(slot_name, ?) and not active and slot_name <> all (string_to_array(?, ','))""", prefix, String.join(",", kept));
     }
 
-    /** Makes the primary keep its log for these slots, and for no others with the prefix. Renews lost ones. */
+    /** Makes the server keep its log for these slots, and for no others with the prefix. Renews lost ones. */
     public void keepLogFor(String prefix, List<String> wanted) {
         String slots = String.join(",", wanted);
         execute("""

@@ -19,8 +19,11 @@ public final class MemberPostgres {
     /** A primary with a nearly full disk accepts additions while it hands over, because SDKs do not retry 507. */
     private static final Duration TIME_FOR_HANDOVER = Duration.ofSeconds(10);
 
-    /** The kept log lets a standby that was behind follow a new primary, which had no slot for it. */
-    private static final String KEPT_LOG = "wal_keep_size = 128MB\n";
+    /**
+     * The kept log lets a standby that was a little behind follow a new primary, which had no slot for it. Recycled
+     * segments would remain long after heavy writes. A promotion renames all of them, and pg_rewind fetches them.
+     */
+    private static final String KEPT_LOG = "wal_keep_size = 128MB\nwal_recycle = off\n";
 
     private final PostgresTools tools;
     private final PrimarySettingsFile settings;

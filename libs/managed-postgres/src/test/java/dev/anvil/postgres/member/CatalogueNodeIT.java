@@ -214,6 +214,32 @@ class CatalogueNodeIT {
     }
 
     @Test
+    void aMemberThatIsFarBehindFollowsTheNextPrimaryWithoutACopy() throws Exception {
+        TestNode primary = primary();
+        TestNode behind = nodes.get((nodes.indexOf(primary) + 1) % Roster.SIZE);
+        LocalServer successor = server(nodes.get((nodes.indexOf(primary) + 2) % Roster.SIZE));
+        Object created = dataCreated(behind);
+        String slots = "select slot_name from pg_replication_slots";
+        await().atMost(LIMIT).until(() -> successor.query(slots).isEmpty());
+        behind.close();
+        await().atMost(LIMIT).until(() -> successor.query(slots).isPresent());
+        outrunKeptLog(server(primary));
+        String lastCheckpoint = "select checkpoint_lsn from pg_control_checkpoint()";
+        await().atMost(LIMIT).untilAsserted(() -> {
+            var _ = successor.query("checkpoint");
+            assertThat(successor.query(lastCheckpoint))
+                    .isEqualTo(server(primary).query(lastCheckpoint));
+        });
+
+        primary.close();
+        behind.start();
+
+        awaitWrites();
+        assertThat(dataCreated(behind)).isEqualTo(created);
+        primary.start();
+    }
+
+    @Test
     void aMemberWhoseLogIsGoneIsCopiedAndSaysWhy() throws Exception {
         TestNode primary = primary();
         TestNode away = nodes.get((nodes.indexOf(primary) + 1) % Roster.SIZE);
