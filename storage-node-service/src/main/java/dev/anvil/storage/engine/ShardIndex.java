@@ -53,6 +53,9 @@ final class ShardIndex {
     /** The totals at the beginning of the latest checkpoint. The store contains nothing newer. */
     private volatile IndexTotals checkpointed = totals;
 
+    /** The totals with which the index had no dead ranges. Every update replaces the totals. */
+    private volatile @Nullable IndexTotals wiped;
+
     private volatile boolean outOfSpace;
     private volatile boolean failed;
 
@@ -128,6 +131,9 @@ final class ShardIndex {
 
     /** Returns the next dead ranges from a position in the log on. All of them are in the same segment. */
     List<DeadRange> deadRanges(int segment, long offset, int beforeSegment, int limit) {
+        if (totals == wiped) {
+            return List.of();
+        }
         List<DeadRange> ranges = new ArrayList<>();
         byte[] from = IndexKey.DEAD_RANGE.of(segment, Math.toIntExact(offset));
         scan(from, IndexKey.DEAD_RANGE.of(beforeSegment), (key, value) -> {
@@ -139,6 +145,14 @@ final class ShardIndex {
             return ranges.size() < limit;
         });
         return ranges;
+    }
+
+    /** If no dead range remains, none is searched for until the next update. A search could wake the disk. */
+    void rememberIfWiped() {
+        IndexTotals before = totals;
+        if (deadRanges(0, 0, Integer.MAX_VALUE, 1).isEmpty()) {
+            wiped = before;
+        }
     }
 
     /** Makes the changes atomically. May wait for the disk, so the caller must not hold the drive's lock. */

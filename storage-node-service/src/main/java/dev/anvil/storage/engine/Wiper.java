@@ -138,6 +138,7 @@ final class Wiper {
     private void finish() throws IOException {
         running = false;
         index.checkpoint();
+        index.rememberIfWiped();
         if (!incomplete) {
             wipedUntil = began;
             checkpoint.advanceTo(endSegment);

@@ -57,6 +57,23 @@ class WiperTest {
     }
 
     @Test
+    void passOfAnIdleDriveTouchesNeitherFilesNorTheIndex() {
+        List<Shard> shards = fill(25);
+        on.delete(List.of(shards.getFirst()));
+        pass();
+        pass();
+
+        on.disk.failWithProbability(1);
+        pass();
+        assertThat(on.drive.status().wipedUntil()).isEqualTo(on.now);
+
+        on.disk.failWithProbability(0);
+        on.delete(List.of(shards.get(1)));
+        pass();
+        assertThat(isInAFile(shards.get(1))).isFalse();
+    }
+
+    @Test
     void copiesThatCompactionLeftInSpareAndReusedFilesAreWiped() {
         List<Shard> others = new ArrayList<>(fill(14));
         Shard first = on.sealed(1_000);
