@@ -213,11 +213,18 @@ final class MemberServer {
     }
 
     /** A standby keeps the log for members that are behind or away, so that they can follow it after a failover. */
-    void keepLogFor(List<String> ids) throws SQLException {
-        if (!ids.isEmpty() || !slots.isEmpty()) {
-            slots = ids.stream().map(MemberServer::slot).toList();
-            session().keepLogFor(SLOT_PREFIX, slots);
+    void keepLogFor(List<String> ids) throws IOException, SQLException, InterruptedException {
+        List<String> wanted =
+                isFull() ? List.of() : ids.stream().map(MemberServer::slot).toList();
+        if (slots.isEmpty() && wanted.isEmpty()) {
+            return;
         }
+        if (slots.isEmpty()) {
+            // The limit for slots follows the free space at the time when the settings are written.
+            Objects.requireNonNull(postgres).configure(settings);
+        }
+        session().keepLogFor(SLOT_PREFIX, wanted);
+        slots = wanted;
     }
 
     /** Asks the primary about a standby that has run out of log, and has received nothing for a while. */
