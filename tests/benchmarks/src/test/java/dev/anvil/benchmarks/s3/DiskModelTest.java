@@ -2,12 +2,14 @@ package dev.anvil.benchmarks.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,15 +60,18 @@ class DiskModelTest {
         try {
             DiskModel.Counts empty = mounted.model().counts();
             Path file = Files.write(mounted.folder().resolve("file"), content);
-            PageCache.evict(List.of(mounted.folder()));
-            DiskModel.Counts written = mounted.model().counts();
+            // Once in the first seconds after a mount, ext4 reads its block bitmaps, which takes 128 seeks.
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                PageCache.evict(List.of(mounted.folder()));
+                DiskModel.Counts written = mounted.model().counts();
 
-            assertThat(Files.readAllBytes(file)).isEqualTo(content);
+                assertThat(Files.readAllBytes(file)).isEqualTo(content);
 
-            assertThat(written.minus(empty).flushes()).isPositive();
-            DiskModel.Counts read = mounted.model().counts().minus(written);
-            assertThat(read.bytesRead()).isGreaterThanOrEqualTo(content.length);
-            assertThat(read.seeks()).isBetween(1L, 32L);
+                assertThat(written.minus(empty).flushes()).isPositive();
+                DiskModel.Counts read = mounted.model().counts().minus(written);
+                assertThat(read.bytesRead()).isGreaterThanOrEqualTo(content.length);
+                assertThat(read.seeks()).isBetween(1L, 32L);
+            });
         } finally {
             mounted.unmount();
         }
