@@ -9,6 +9,7 @@ import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -147,7 +148,7 @@ final class ShardIndex {
         return ranges;
     }
 
-    /** If no dead range remains, none is searched for until the next update. A search could wake the disk. */
+    /** If no dead range remains, none is searched for until a row changes. A search could wake the disk. */
     void rememberIfWiped() {
         IndexTotals before = totals;
         if (deadRanges(0, 0, Integer.MAX_VALUE, 1).isEmpty()) {
@@ -176,7 +177,11 @@ final class ShardIndex {
             IndexTotals next = new IndexTotals(totals.encode());
             IndexUpdate update = new IndexUpdate(this::find, segments, next);
             changes.accept(update);
-            rows.putAll(update.finish());
+            List<Map.Entry<byte[], byte[]>> changed = update.finish();
+            rows.putAll(changed);
+            if (changed.isEmpty() && wiped == totals) {
+                wiped = next;
+            }
             totals = next;
         } catch (IndexException e) {
             throw fail(e);

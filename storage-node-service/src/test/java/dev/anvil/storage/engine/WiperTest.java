@@ -60,8 +60,10 @@ class WiperTest {
     void passOfAnIdleDriveTouchesNeitherFilesNorTheIndex() {
         List<Shard> shards = fill(25);
         on.delete(List.of(shards.getFirst()));
-        pass();
-        pass();
+        for (int round = 0; round < 3; round++) {
+            pass();
+            on.drive.maintain();
+        }
 
         on.disk.failWithProbability(1);
         pass();
