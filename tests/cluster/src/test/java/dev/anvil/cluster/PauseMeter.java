@@ -7,6 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
@@ -58,7 +60,15 @@ final class PauseMeter implements AutoCloseable {
         private int served;
 
         Client(Machine machine) {
-            this.s3 = machine.node().client();
+            ClusterNode node = machine.node();
+            // The JDK's client shares one pool in the JVM, whose connections to a restarted node use up the retries.
+            this.s3 = S3Client.builder()
+                    .endpointOverride(node.s3Endpoint())
+                    .region(Region.of(node.region()))
+                    .credentialsProvider(node.keys().provider())
+                    .httpClientBuilder(Apache5HttpClient.builder().socketTimeout(JoinedCluster.LIMIT))
+                    .forcePathStyle(true)
+                    .build();
             this.key = machine.name();
         }
 
