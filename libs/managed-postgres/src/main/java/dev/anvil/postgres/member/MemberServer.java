@@ -5,6 +5,7 @@ import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.LogPosition;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.DurableFile;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.member.CatalogueNodeStart.SinglePrimary;
 import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.LocalServer;
@@ -223,8 +224,18 @@ final class MemberServer {
             // The limit for slots follows the free space at the time when the settings are written.
             Objects.requireNonNull(postgres).configure(settings);
         }
-        session().keepLogFor(SLOT_PREFIX, wanted);
-        slots = wanted;
+        try {
+            session().keepLogFor(SLOT_PREFIX, wanted);
+            slots = wanted;
+        } catch (DataAccessException e) {
+            // Commits may depend on this standby alone, so it must not be restarted. The next step tries again.
+            if (wanted.isEmpty() || wanted.equals(slots)) {
+                LOG.debug("The replication slots of this standby cannot be updated", e);
+            } else {
+                LOG.warn("This standby cannot keep the log for members that are behind: {}", FailureMessage.of(e));
+                slots = wanted;
+            }
+        }
     }
 
     /** Asks the primary about a standby that has run out of log, and has received nothing for a while. */

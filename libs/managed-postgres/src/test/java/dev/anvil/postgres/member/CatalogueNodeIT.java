@@ -240,6 +240,38 @@ class CatalogueNodeIT {
     }
 
     @Test
+    void theLastStandbyConfirmsCommitsAlthoughItCannotCreateASlot() throws Exception {
+        int primary = nodes.indexOf(primary());
+        TestNode away = nodes.get((primary + 1) % Roster.SIZE);
+        LocalServer last = server(nodes.get((primary + 2) % Roster.SIZE));
+        String slots = "select slot_name from pg_replication_slots where slot_name like 'member%'";
+        await().atMost(LIMIT).until(() -> last.query(slots).isEmpty());
+        var _ = last.query("""
+                select pg_create_physical_replication_slot('other_' || number)
+                from generate_series(1, current_setting('max_replication_slots')::int) number""");
+        Optional<String> started = last.query("select pg_postmaster_start_time()");
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger logger = (Logger) LoggerFactory.getLogger(MemberServer.class);
+        log.start();
+        logger.addAppender(log);
+        try {
+            away.close();
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(List.copyOf(log.list))
+                            .anyMatch(event -> event.getFormattedMessage().contains("cannot keep the log")));
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        awaitWrites();
+
+        var _ = last.query("select pg_drop_replication_slot(slot_name) from pg_replication_slots");
+        await().atMost(LIMIT).until(() -> last.query(slots).isPresent());
+        assertThat(last.query("select pg_postmaster_start_time()")).isEqualTo(started);
+        away.start();
+    }
+
+    @Test
     void aMemberWhoseLogIsGoneIsCopiedAndSaysWhy() throws Exception {
         TestNode primary = primary();
         TestNode away = nodes.get((nodes.indexOf(primary) + 1) % Roster.SIZE);
