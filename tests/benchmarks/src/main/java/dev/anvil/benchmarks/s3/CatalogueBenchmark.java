@@ -32,6 +32,9 @@ final class CatalogueBenchmark {
     /** An idle session of PostgreSQL reports its statistics after ten seconds. */
     private static final Duration STATISTICS_DELAY = Duration.ofSeconds(11);
 
+    /** A node stops its upkeep ten minutes after its start or the last change. */
+    private static final Duration UNTIL_IDLE = Duration.ofMinutes(11);
+
     /** Both would read all blobs after each start, and the rebalancing would move the shards that they share. */
     private static final Map<String, String> SETTINGS = Map.of("ANVIL_AUDIT_EVERY", "0", "ANVIL_REBALANCE_EVERY", "0");
 
@@ -91,7 +94,7 @@ final class CatalogueBenchmark {
             store.node().stop();
             stores.add(new GeneratedCatalogue(start(data), size));
         }
-        progress.accept("measuring the idle nodes and cold requests");
+        progress.accept("measuring the idle nodes in " + UNTIL_IDLE.toMinutes() + " minutes, and then cold requests");
         measureCosts();
         measurePages();
         progress.accept("measuring rates");
@@ -120,7 +123,7 @@ final class CatalogueBenchmark {
 
     private void measureCosts() throws IOException, InterruptedException {
         Duration idle = Duration.ofSeconds(quick ? 30 : 120);
-        Thread.sleep(idle);
+        Thread.sleep(UNTIL_IDLE);
         List<ProcessorUse> uses = new ArrayList<>();
         for (GeneratedCatalogue store : stores) {
             uses.add(new ProcessorUse(PROC, store.node()));
