@@ -56,7 +56,12 @@ final class HostileBrokerTest {
                 }
             }));
 
-    HostileBrokerTest() throws IOException {}
+    private final ApiVersionsResponseData versions = new ApiVersionsResponseData();
+
+    HostileBrokerTest() throws IOException {
+        // This loads the classes of all of Kafka's requests, which can take longer than the gateway waits for a broker.
+        versions.apiKeys().add(ApiVersionsResponse.toApiVersion(ApiKeys.METADATA));
+    }
 
     @AfterEach
     void close() throws IOException {
@@ -119,8 +124,6 @@ final class HostileBrokerTest {
     }
 
     private void advertiseLocalhost(Socket socket) throws IOException {
-        var versions = new ApiVersionsResponseData();
-        versions.apiKeys().add(ApiVersionsResponse.toApiVersion(ApiKeys.METADATA));
         var metadata = new MetadataResponseData();
         metadata.brokers()
                 .add(new MetadataResponseData.MetadataResponseBroker()
