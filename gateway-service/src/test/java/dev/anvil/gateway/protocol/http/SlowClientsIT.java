@@ -137,9 +137,19 @@ class SlowClientsIT {
                                 + "Content-Type: multipart/form-data; boundary=x\r\n\r\n--x\r\n");
             }
             assertServes(gateway.s3Port());
-            assertThat(slow.getFirst().receive(false).status()).isEqualTo(503);
+            assertThat(slow.stream().filter(SlowClientsIT::isToldToSlowDown).limit(REQUESTS))
+                    .hasSize(REQUESTS);
         } finally {
             closeAll(slow);
+        }
+    }
+
+    private static boolean isToldToSlowDown(RawClient client) {
+        try {
+            return client.receive(false).status() == 503;
+        } catch (IOException _) {
+            // Requests are admitted in any order. Nobody displaces the last ones, which time out instead.
+            return false;
         }
     }
 
