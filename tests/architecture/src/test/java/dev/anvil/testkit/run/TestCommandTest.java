@@ -174,6 +174,7 @@ class TestCommandTest {
         mavenReports(PASSED);
         mavenReports(FAILED);
         assertThat(run("--long", "models", "drives", "--seed", "7")).isFalse();
+        write("CHANGELOG.md", "The models have passed.");
         commit();
         assertThat(status())
                 .containsPattern("models +" + first + " .* passed on this code")

@@ -15,13 +15,16 @@ import java.util.stream.Stream;
 
 /**
  * The last commit on which each part of the long checks has passed, and a failure since then. The file is part of the
- * repository, so that the checks can be resumed in another clone. A change of this file alone is no change of the code.
+ * repository, so that the checks can be resumed in another clone.
  */
 final class LongCheckLog {
     static final String FILE = "tests/long-checks.txt";
 
     private static final String HEADER = "# Written by ./anvil test --long: part, outcome, commit, date, seed, minutes";
-    private static final String OTHER_FILES = ":!" + FILE;
+
+    /** All files except those that report results, and can therefore only be written after the checks. */
+    private static final List<String> CODE = List.of("--", ":!" + FILE, ":!CHANGELOG.md", ":!docs/performance.md");
+
     private static final String ROW = "%-13s %-12s  %-10s  %7s  %s%n";
 
     record Run(String part, Outcome outcome, String commit, LocalDate date, long seed, long minutes) {
@@ -49,7 +52,7 @@ final class LongCheckLog {
 
     /** Returns the commit that is checked out, unless files have been changed or added since. */
     Optional<String> cleanCommit() throws IOException, InterruptedException {
-        return git("status", "--porcelain", "--", OTHER_FILES).equals(Optional.of(""))
+        return gitOnCode("status", "--porcelain").equals(Optional.of(""))
                 ? git("rev-parse", "--short=12", "HEAD")
                 : Optional.empty();
     }
@@ -71,8 +74,7 @@ final class LongCheckLog {
         return passed.isPresent()
                 && last(part, Outcome.FAILED).isEmpty()
                 && cleanCommit().isPresent()
-                && git("diff", "--quiet", passed.get().commit(), "HEAD", "--", OTHER_FILES)
-                        .isPresent();
+                && gitOnCode("diff", "--quiet", passed.get().commit(), "HEAD").isPresent();
     }
 
     String table(List<Level> parts) throws IOException, InterruptedException {
@@ -109,6 +111,10 @@ final class LongCheckLog {
         return Files.exists(file)
                 ? Files.readAllLines(file).stream().skip(1).map(Run::parse).toList()
                 : List.of();
+    }
+
+    private Optional<String> gitOnCode(String... arguments) throws IOException, InterruptedException {
+        return git(Stream.concat(Stream.of(arguments), CODE.stream()).toArray(String[]::new));
     }
 
     /** Returns the output of Git, or nothing if it fails, for example because this clone lacks a commit. */
