@@ -37,8 +37,8 @@ public final class SpaceFormatter {
         }
         if (!sentences.isEmpty()) {
             sentences.add("Each object needs several drives, on several nodes if there are three or more, and too few"
-                    + " of them have that much room. If this remains after repairs and rebalancing, enlarge the"
-                    + " fullest ones.");
+                    + " of them have that much room, not counting slow ones. If this remains after repairs and"
+                    + " rebalancing, replace the slow drives or enlarge the fullest ones.");
         }
         return String.join(" ", sentences);
     }
