@@ -39,7 +39,7 @@ download() {
     mkdir -p "$tools"
     local work
     work=$(mktemp -d "$tools/.setup-XXXXXX")
-    curl -fSL --retry 3 --no-progress-meter -o "$work/archive" "$1" || { rm -rf "$work"; fail "could not download $1: try again, or install it with the packages of your system"; }
+    curl -fsSL --retry 3 -o "$work/archive" "$1" || { rm -rf "$work"; fail "could not download $1: try again, or install it with the packages of your system"; }
     if ! echo "$3  $work/archive" | "$2" --check --status; then
         rm -rf "$work"
         fail "the checksum of $1 is wrong, so it was not installed. Try again"

@@ -93,7 +93,7 @@ fail() {
 
 download() {
     if command -v curl >/dev/null; then
-        curl -fSL --retry 3 --no-progress-meter -o "$2" "$1" || fail "could not download $1"
+        curl -fsSL --retry 3 -o "$2" "$1" || fail "could not download $1"
     elif command -v wget >/dev/null; then
         wget -q -O "$2" "$1" || fail "could not download $1"
     else
