@@ -43,15 +43,16 @@ record InstanceHealth(
     private static final String METRICS =
             "anvil_coder,anvil_memory_account_used_bytes,anvil_memory_account_limit_bytes";
     private static final String WARNING = "warning";
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     /** @param url the address of the port; empty if there is none */
-    static InstanceHealth fetch(String url) {
+    static InstanceHealth fetch(String url, Duration timeout) {
         if (url.isEmpty()) {
             return parse("", "");
         }
         try {
-            return parse(get(url + "/actuator/health"), get(url + "/actuator/prometheus?includedNames=" + METRICS));
+            return parse(
+                    get(url + "/actuator/health", timeout),
+                    get(url + "/actuator/prometheus?includedNames=" + METRICS, timeout));
         } catch (IOException | IllegalArgumentException e) {
             Finding failure = new Finding(
                     Finding.Kind.REDUNDANCY_UNKNOWN,
@@ -116,10 +117,10 @@ record InstanceHealth(
     }
 
     /** Does not use HttpClient, whose start takes longer than the rest of the command. */
-    private static String get(String url) throws IOException {
+    private static String get(String url, Duration timeout) throws IOException {
         HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
-        http.setConnectTimeout((int) TIMEOUT.toMillis());
-        http.setReadTimeout((int) TIMEOUT.toMillis());
+        http.setConnectTimeout((int) timeout.toMillis());
+        http.setReadTimeout((int) timeout.toMillis());
         http.setRequestProperty("Accept", "*/*");
         // An instance that is not healthy answers with 503 and the reasons.
         try (InputStream body = http.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST

@@ -40,10 +40,11 @@ final class InstanceStatusReader {
     static final String READY = "ready";
 
     /** Other requests wait through a failover. The status asks nothing more after a call has exceeded this. */
-    private static final Duration DEADLINE = Duration.ofSeconds(3);
+    private static final Duration CLUSTER_DEADLINE = Duration.ofSeconds(3);
 
-    private static final String NO_ANSWER = "The store has not answered within " + DEADLINE.toSeconds()
-            + " seconds. A node may be frozen, or a failover is under way.";
+    /** A single machine has no failover. If it is busy, this command alone needs seconds for its first call. */
+    private static final Duration SINGLE_MACHINE_DEADLINE = Duration.ofSeconds(15);
+
     private static final String REFUSING = "refusing requests: ";
     private static final String OUTAGE = "the metadata service or its database does not answer";
 
@@ -68,8 +69,10 @@ final class InstanceStatusReader {
                     LastWarning.in(folder.log(), startOf(pid.getAsLong())));
         }
         EnvFile env = EnvFile.read(folder.env());
+        boolean inCluster = env.get(InstanceVariables.NETWORK).isPresent();
+        Duration deadline = inCluster ? CLUSTER_DEADLINE : SINGLE_MACHINE_DEADLINE;
         CompletableFuture<InstanceHealth> ownHealth = CompletableFuture.supplyAsync(
-                () -> InstanceHealth.fetch(env.get(InstanceVariables.MANAGEMENT).orElse("")),
+                () -> InstanceHealth.fetch(env.get(InstanceVariables.MANAGEMENT).orElse(""), deadline.plusSeconds(1)),
                 Thread.ofPlatform().daemon()::start);
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
         boolean hasView = env.get(InstanceVariables.ENDPOINT).isPresent()
@@ -83,7 +86,7 @@ final class InstanceStatusReader {
         String state = READY;
         if (hasView) {
             try (GatewayConnection server =
-                    ConnectionOptions.to(folder.root()).open().withDeadline(DEADLINE)) {
+                    ConnectionOptions.to(folder.root()).open().withDeadline(deadline)) {
                 try {
                     view = Optional.of(
                             server.administration().nodes().getClusterView(GetViewRequest.getDefaultInstance()));
@@ -105,7 +108,7 @@ final class InstanceStatusReader {
                     // The access token needs the catalogue too, so a silent gateway is not always a frozen one.
                     if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
                             && (view.isPresent() || ownHealth.join().failure().isEmpty())) {
-                        RedundancyReport unknown = RedundancyReport.unknown(null, NO_ANSWER);
+                        RedundancyReport unknown = RedundancyReport.unknown(null, noAnswer(deadline, inCluster));
                         state = stateWithoutAnswer(findings, ownHealth.join());
                         redundancy = Optional.of(unknown);
                         findings = Stream.concat(findings.stream(), unknown.findings().stream())
@@ -152,6 +155,13 @@ final class InstanceStatusReader {
                 whyNoPrimary
                         .map(reason -> withoutPrimary(reason, health.warnings()))
                         .orElse(health.warnings()));
+    }
+
+    private static String noAnswer(Duration deadline, boolean inCluster) {
+        return "The store has not answered within " + deadline.toSeconds() + " seconds. "
+                + (inCluster
+                        ? "A node may be frozen, or a failover is under way."
+                        : "The machine may be overloaded, or the database may hang.");
     }
 
     /** A node whose requests only wait stays ready, so that a health check does not restart it during a failover. */

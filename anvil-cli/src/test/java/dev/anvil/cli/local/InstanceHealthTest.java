@@ -3,6 +3,7 @@ package dev.anvil.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.finding.Finding;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -60,10 +61,10 @@ class InstanceHealthTest {
 
     @Test
     void aPortThatDoesNotAnswerIsAProblem() {
-        InstanceHealth health = InstanceHealth.fetch("http://127.0.0.1:1");
+        InstanceHealth health = InstanceHealth.fetch("http://127.0.0.1:1", Duration.ofSeconds(4));
         assertThat(health.coder()).isEqualTo("unknown");
         assertThat(health.failure().filter(Finding::isProblem).orElseThrow().text())
                 .contains("The management port does not answer", "127.0.0.1:1");
-        assertThat(InstanceHealth.fetch("").failure()).isEmpty();
+        assertThat(InstanceHealth.fetch("", Duration.ofSeconds(4)).failure()).isEmpty();
     }
 }

@@ -13,6 +13,10 @@ public final class InstanceVariables {
     public static final String CONSOLE = "ANVIL_CONSOLE";
     public static final String MANAGEMENT = "ANVIL_MANAGEMENT";
     public static final String CLUSTER = "ANVIL_CLUSTER";
+
+    /** The address of the node for other machines; only if they can join it. */
+    public static final String NETWORK = "ANVIL_NETWORK";
+
     public static final String ACCESS_KEY_ID = "AWS_ACCESS_KEY_ID";
     public static final String SECRET_ACCESS_KEY = "AWS_SECRET_ACCESS_KEY";
     public static final String SESSION_TOKEN = "AWS_SESSION_TOKEN";

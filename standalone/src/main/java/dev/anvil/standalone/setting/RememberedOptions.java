@@ -1,6 +1,7 @@
 package dev.anvil.standalone.setting;
 
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.KnownSetting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * joined cluster. Variables of the environment are not stored: they are in a configuration that is read at every start.
  */
 public record RememberedOptions(Map<String, String> values) {
-    public static final String NETWORK = "ANVIL_NETWORK";
+    public static final String NETWORK = InstanceVariables.NETWORK;
     public static final String METADATA = "METADATA_ADDRS";
     public static final String ROLES = "ANVIL_ROLES";
     public static final String CATALOGUE = "ANVIL_CATALOGUE_ADDRS";

@@ -4,6 +4,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -12,11 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code anvil status} on one machine says about the trouble of another. */
+/** What {@code anvil status} says about a machine that is slow, frozen or in trouble. */
 @RunsIn(Level.OPERATIONS)
 @Timeout(900)
 class ClusterStatusIT {
@@ -44,6 +47,20 @@ class ClusterStatusIT {
                 primary.signalPostgres("CONT");
                 primary.node().signal("CONT");
             }
+        }
+    }
+
+    @Test
+    void waitsForASingleMachineThatIsSlow(@TempDir Path folder) {
+        try (Instance up = Instance.up(folder.resolve("data"), Map.of())) {
+            up.signal("STOP");
+            CompletableFuture<Tool.Outcome> status = CompletableFuture.supplyAsync(() -> up.anvil("status"));
+            try {
+                assertThat(status).failsWithin(Duration.ofSeconds(7));
+            } finally {
+                up.signal("CONT");
+            }
+            assertThat(status.join().succeeded().output()).contains("4+2").doesNotContain("has not answered");
         }
     }
 
