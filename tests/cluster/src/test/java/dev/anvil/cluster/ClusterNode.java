@@ -10,6 +10,7 @@ import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.client.AdminClient;
+import dev.anvil.client.CaFile;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
@@ -44,6 +45,7 @@ final class ClusterNode implements Suite {
     private @Nullable Instance instance;
     private volatile Map<String, String> env = Map.of();
     private @Nullable GatewayConnection server;
+    private @Nullable CaFile certificate;
 
     ClusterNode(Path data, Map<String, String> environment, String... more) {
         this(data, environment, "127.0.0.1", List.of(), more);
@@ -76,6 +78,13 @@ final class ClusterNode implements Suite {
 
     void set(String variable, String value) {
         environment.put(variable, value);
+    }
+
+    /** Serves HTTPS from the next start on. */
+    void use(TestCertificate files) {
+        set("ANVIL_TLS_CERTIFICATE", files.certificate().toString());
+        set("ANVIL_TLS_KEY", files.key().toString());
+        certificate = new CaFile(files.certificate());
     }
 
     /** Uses the build in this checkout from the next start on. */
@@ -186,8 +195,9 @@ final class ClusterNode implements Suite {
         GatewayConnection known = server;
         if (known == null) {
             URI api = apiEndpoint();
-            known = new GatewayConnection(
-                    api.getHost(), api.getPort(), false, value("AWS_ACCESS_KEY_ID"), value("AWS_SECRET_ACCESS_KEY"));
+            known = certificate == null
+                    ? new GatewayConnection(api.getHost(), api.getPort(), false, keys().id(), keys().secret())
+                    : new GatewayConnection(api.getHost(), api.getPort(), certificate, keys().id(), keys().secret());
             server = known;
         }
         return known;
@@ -211,7 +221,9 @@ final class ClusterNode implements Suite {
 
     @Override
     public URI s3Endpoint() {
-        return fromOutside(Suite.super.s3Endpoint());
+        return certificate == null
+                ? fromOutside(Suite.super.s3Endpoint())
+                : URI.create(value("ANVIL_PUBLIC_URL").replace("localhost", address));
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -63,6 +64,7 @@ final class JoinedCluster implements AutoCloseable {
     private volatile List<Machine> serving = List.of();
     private Path checkout = Checkout.root();
     private Map<String, String> settings = SETTINGS;
+    private Optional<TestCertificate> certificate = Optional.empty();
     private int minutesAhead;
     private int installed;
     private int disksPerMachine;
@@ -93,6 +95,18 @@ final class JoinedCluster implements AutoCloseable {
     /** Machines that are added from now on get these settings instead of those for faults. */
     void useSettings(Map<String, String> other) {
         settings = other;
+    }
+
+    /**
+     * Creates or renews the certificate with which machines that are added after the first call serve HTTPS. It is
+     * valid from the real time on, for the clients, and until the clocks of the machines have advanced by this much.
+     */
+    TestCertificate issueCertificate(Duration lifetime) {
+        certificate = Optional.of(TestCertificate.make(
+                folder.resolve("tls"),
+                lifetime.plusMinutes(minutesAhead).toDays(),
+                IntStream.range(0, ADDRESSES).mapToObj(network::address).toList()));
+        return certificate.get();
     }
 
     /** Each node runs with a copy of the table of mounts. Those that start from now on also see later changes. */
@@ -129,6 +143,7 @@ final class JoinedCluster implements AutoCloseable {
         node.set("ANVIL_NODE_NAME", machine.name());
         node.set("LD_PRELOAD", clockLibrary.toString());
         node.set("ANVIL_TEST_CLOCK", clock(machine).toString());
+        certificate.ifPresent(node::use);
         machine.mount();
         if (serving.isEmpty()) {
             node.set("ANVIL_NETWORK", network.address(address));

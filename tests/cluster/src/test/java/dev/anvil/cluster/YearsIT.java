@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.admin.v1.CreateUserRequest;
@@ -21,6 +22,7 @@ import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.Suite;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +67,9 @@ class YearsIT {
     private static final Duration NIGHT = YEAR.dividedBy(7L * WEEKS_PER_YEAR);
     private static final int WEEKS_PER_MEASUREMENT = Math.ceilDiv(WEEKS_PER_YEAR, 13);
 
+    /** A certificate is renewed at each measurement, and has then used about two thirds of its lifetime. */
+    private static final Duration CERTIFICATE_LIFETIME = NIGHT.multipliedBy(10L * WEEKS_PER_MEASUREMENT);
+
     /** The real time of a day, in which heartbeats and background tasks get their turn. */
     private static final Duration SHORTEST_DAY = Duration.ofSeconds(2);
 
@@ -80,6 +86,7 @@ class YearsIT {
     private Path folder;
 
     private JoinedCluster cluster;
+    private TestCertificate certificate;
 
     @BeforeEach
     void prepare() throws IOException {
@@ -90,6 +97,7 @@ class YearsIT {
                 folder, "-Xlog:gc -Danvil.upkeep.pause=2s -Danvil.history.pause=2s -Danvil.worker.poll=2s");
         cluster.useDisks(3);
         cluster.allowHotSwaps();
+        certificate = cluster.issueCertificate(CERTIFICATE_LIFETIME);
         cluster.useSettings(Map.of(
                 "ANVIL_DATABASE_POOL_SIZE", "16",
                 "ANVIL_STORAGE_SEGMENT_SIZE", "1MB",
@@ -184,6 +192,7 @@ class YearsIT {
 
     private void measure(double age, Suite.Keys keys) throws IOException, InterruptedException {
         measurements.at(age);
+        certificate = cluster.issueCertificate(CERTIFICATE_LIFETIME);
         withClient(keys, s3 -> {
             load.checkLifecycle(s3, cluster.time().instant(), NIGHT.multipliedBy(4));
             load.measureLatency(s3, measurements);
@@ -204,6 +213,7 @@ class YearsIT {
             // A full collection can cause a failover.
             cluster.awaitHealthy();
         }
+        cluster.machines().forEach(machine -> awaitNewCertificate(machine.node()));
         cluster.machines().forEach(measurements::process);
         measurements.drives(cluster.machines(), load.objects(), load.bytes());
         measurements.catalogue(cluster.machines().getFirst().node(), load.objects());
@@ -215,6 +225,21 @@ class YearsIT {
                                 .map(point -> "\t%.1f".formatted(point.value()))
                                 .collect(Collectors.joining("", series.name(), "")))
                         .toList());
+    }
+
+    private void awaitNewCertificate(ClusterNode node) {
+        Instant end = cluster.time().instant().plus(CERTIFICATE_LIFETIME.minusDays(2));
+        for (URI endpoint : List.of(node.s3Endpoint(), node.apiEndpoint())) {
+            await(endpoint + " serves the new certificate")
+                    .atMost(JoinedCluster.LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> certificate
+                            .servedAt(endpoint)
+                            .getNotAfter()
+                            .toInstant()
+                            .isAfter(end));
+        }
     }
 
     /** Leaves a node alone until it has emptied its pools, which it does only if that frees enough memory. */
@@ -299,7 +324,9 @@ class YearsIT {
                                         .putSignerProperty(HttpSigner.SIGNING_CLOCK, cluster.time())
                                         .build())
                                 .toList())
-                .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(1)))
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .tlsTrustManagersProvider(() -> certificate.trust().toArray(TrustManager[]::new))
+                        .socketTimeout(Duration.ofMinutes(1)))
                 .overrideConfiguration(c -> c.retryStrategy(DefaultRetryStrategy.standardStrategyBuilder()
                         .maxAttempts(10)
                         .retryOnException(
