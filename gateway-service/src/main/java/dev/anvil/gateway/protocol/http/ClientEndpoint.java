@@ -21,7 +21,9 @@ import org.apache.tomcat.util.net.SocketWrapperBase;
  * of a request from its first byte on. If these are not free, the request waits in its socket.
  */
 final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
-    private static final Duration MAX_WAIT_FOR_PERMIT = Duration.ofSeconds(1);
+    /** It is checked every second, so a request waits for up to a second longer. */
+    private static final Duration MAX_WAIT_FOR_PERMIT = Duration.ofMillis(500);
+
     private static final Duration FULL_CHECK = Duration.ofMillis(5);
 
     /** Then one request runs in any case, because the connections in the line may be what fills the memory. */
@@ -84,7 +86,7 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
                         connection.markReadable();
                         // New connections may be waiting for the end of this one.
                         if (connection.isOpen()) {
-                            channel.readPermit().acquire(MAX_WAIT_FOR_PERMIT);
+                            channel.readPermit().acquire();
                         }
                         chargeRequest(channel);
                     }
@@ -99,6 +101,14 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
                 }
             }
         };
+    }
+
+    private void endLongWaitsForPermits() {
+        for (SocketWrapperBase<NioChannel> socket : getConnections()) {
+            if (socket.getSocket() instanceof ClientChannel channel) {
+                channel.readPermit().endWaitAfter(MAX_WAIT_FOR_PERMIT);
+            }
+        }
     }
 
     private void chargeRequest(ClientChannel channel) {
@@ -126,6 +136,7 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
      */
     @Override
     protected void closeExpired() {
+        endLongWaitsForPermits();
         super.closeExpired();
         if (memory.freeBytes() > memory.totalBytes() * 3 / 4) {
             return;

@@ -5,7 +5,6 @@ import dev.anvil.model.UserId;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * line of parsed requests would be copied in every garbage collection, which lowers the rate in an overload.
  *
  * <p>The user is that of the previous request. A connection with several users, such as that of a proxy, never waits.
- * Not thread-safe.
+ * Other threads than that of the connection may call only {@link #endWaitAfter}.
  */
 public final class ReadPermit {
     static final int PER_USER = Math.max(16, 4 * Runtime.getRuntime().availableProcessors());
@@ -23,14 +22,36 @@ public final class ReadPermit {
     private @Nullable UserId user;
     private boolean severalUsers;
 
-    /** After the timeout the request is read without a permit, so that the {@link Admission} can refuse it. */
-    public void acquire(Duration timeout) {
+    private @Nullable Thread waiter;
+    private long waitingSinceNanos;
+
+    /** Has no timeout, because a timer for each request would take 4 % of the processor time in an overload. */
+    public void acquire() {
+        if (permits == null || severalUsers) {
+            return;
+        }
+        setWaiter(Thread.currentThread());
         try {
-            if (permits != null && !severalUsers && permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                acquired = permits;
-            }
+            permits.acquire();
+            acquired = permits;
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+            // The request is read without a permit, so that the admission can refuse it.
+        } finally {
+            setWaiter(null);
+            // An interrupt that came just too late would close the socket.
+            var _ = Thread.interrupted();
+        }
+    }
+
+    private synchronized void setWaiter(@Nullable Thread thread) {
+        waiter = thread;
+        waitingSinceNanos = System.nanoTime();
+    }
+
+    /** Makes {@link #acquire} return if it has waited for this long. Must be called regularly. */
+    public synchronized void endWaitAfter(Duration limit) {
+        if (waiter != null && System.nanoTime() - waitingSinceNanos >= limit.toNanos()) {
+            waiter.interrupt();
         }
     }
 

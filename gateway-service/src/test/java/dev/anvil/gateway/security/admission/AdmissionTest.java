@@ -438,9 +438,14 @@ class AdmissionTest {
         List<ReadPermit> line = Stream.generate(() -> connectionOf(own))
                 .limit(ReadPermit.PER_USER)
                 .toList();
-        line.forEach(permit -> permit.acquire(LONG));
+        line.forEach(ReadPermit::acquire);
         ReadPermit timedOut = connectionOf(own);
-        timedOut.acquire(Duration.ZERO);
+        Thread overdue = reading(timedOut);
+        await().until(() -> overdue.getState() == Thread.State.WAITING);
+        timedOut.endWaitAfter(Duration.ofHours(1));
+        assertThat(overdue.join(SHORT)).isFalse();
+        timedOut.endWaitAfter(Duration.ZERO);
+        assertThat(overdue.join(LONG)).isTrue();
         timedOut.release();
 
         Thread next = reading(connectionOf(own));
@@ -458,7 +463,7 @@ class AdmissionTest {
     }
 
     private static Thread reading(ReadPermit permit) {
-        return Thread.startVirtualThread(() -> permit.acquire(Duration.ofHours(1)));
+        return Thread.startVirtualThread(permit::acquire);
     }
 
     @Test
