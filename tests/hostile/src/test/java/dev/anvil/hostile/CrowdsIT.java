@@ -31,7 +31,6 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,7 +41,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import javax.net.SocketFactory;
@@ -91,6 +89,9 @@ class CrowdsIT {
 
     private final CountDownLatch finish = new CountDownLatch(1);
     private final List<Future<?>> members = new ArrayList<>();
+
+    /** The clients beyond the capacity pause until this is open. */
+    private volatile CountDownLatch overload = new CountDownLatch(0);
 
     private interface Member {
         void run(int number) throws Exception;
@@ -434,14 +435,40 @@ class CrowdsIT {
     @Test
     void tenTimesTheCapacityCompletesMostOfTheBestRate() throws Exception {
         int places = (int) WatchersIT.metric(up, "anvil_s3_requests_limit");
-        Duration best = timePerGet(places);
-        Duration overloaded = timePerGet(10 * places);
-        // The server becomes faster while its code is compiled, so the two loads alternate.
-        for (int round = 0; round < 3; round++) {
-            overloaded = Collections.min(List.of(overloaded, timePerGet(10 * places)));
-            best = Collections.min(List.of(best, timePerGet(places)));
+        String request = get("signed", "small");
+        AtomicLong completed = new AtomicLong();
+        CountDownLatch running = new CountDownLatch(10 * places);
+        gather(10 * places, number -> {
+            for (boolean first = true; finish.getCount() > 0; first = false) {
+                try (CrowdClient client = connect()) {
+                    String response = client.send(request).response();
+                    if (first) {
+                        running.countDown();
+                    }
+                    while (finish.getCount() > 0 && !response.contains("Connection: close")) {
+                        assertThat(response).startsWith(OK);
+                        completed.incrementAndGet();
+                        if (number >= places) {
+                            overload.await();
+                        }
+                        response = client.send(request).response();
+                    }
+                }
+            }
+        });
+        awaitArrival(running);
+        await("the warm-up").atMost(Duration.ofMinutes(5)).until(() -> completed.get() > 100_000);
+        // The speed of a virtual machine varies by more than the overload costs, so the loads take many short turns.
+        int turns = 20;
+        Duration best = Duration.ZERO;
+        Duration overloaded = Duration.ZERO;
+        for (int turn = 0; turn < turns; turn++) {
+            overload = new CountDownLatch(1);
+            best = best.plus(timePerThousand(completed, 20 * places).dividedBy(turns));
+            overload.countDown();
+            overloaded = overloaded.plus(timePerThousand(completed, 20 * places).dividedBy(turns));
         }
-
+        disperse();
         System.out.println(scheme + ": 1,000 GETs take " + best + ", and " + overloaded + " in an overload");
         Latency.assertAtMost(
                 "1,000 GETs in an overload", overloaded, best.multipliedBy(10).dividedBy(8));
@@ -485,40 +512,14 @@ class CrowdsIT {
         assertThat(refused).hasValueBetween(1, 2_000);
     }
 
-    /** Returns the time in which these clients complete 1,000 requests. */
-    private Duration timePerGet(int clients) throws Exception {
-        String request = get("signed", "small");
-        AtomicLong completed = new AtomicLong();
-        CountDownLatch running = new CountDownLatch(clients);
-        AtomicBoolean ended = new AtomicBoolean();
-        gather(clients, _ -> {
-            for (boolean first = true; !ended.get(); first = false) {
-                try (CrowdClient client = connect()) {
-                    String response = client.send(request).response();
-                    if (first) {
-                        running.countDown();
-                    }
-                    while (!ended.get() && !response.contains("Connection: close")) {
-                        assertThat(response).startsWith(OK);
-                        completed.incrementAndGet();
-                        response = client.send(request).response();
-                    }
-                }
-            }
-        });
-        try {
-            awaitArrival(running);
-            // The handshakes leave work for the compilers and the collectors of both sides.
-            long connected = completed.get();
-            await().until(() -> completed.get() > connected + 20_000);
-            long start = System.nanoTime();
-            long before = completed.get();
-            await().until(() -> completed.get() > before + 20_000);
-            return Duration.ofNanos((System.nanoTime() - start) * 1_000 / (completed.get() - before));
-        } finally {
-            ended.set(true);
-            disperse();
-        }
+    /** @param skipped the number of requests after which the previous load has no effect any more */
+    private static Duration timePerThousand(AtomicLong completed, int skipped) {
+        long settled = completed.get() + skipped;
+        await().until(() -> completed.get() > settled);
+        long start = System.nanoTime();
+        long before = completed.get();
+        await().until(() -> completed.get() > before + 5_000);
+        return Duration.ofNanos((System.nanoTime() - start) * 1_000 / (completed.get() - before));
     }
 
     private void gather(int count, Member member) {
