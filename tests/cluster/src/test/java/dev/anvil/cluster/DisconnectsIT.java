@@ -58,7 +58,14 @@ class DisconnectsIT {
         long seed = Seed.value();
         Path data = folder.resolve("data");
         try (Instance suite = Instance.up(
-                        data, Map.of("ANVIL_STORAGE_SEGMENT_SIZE", "1MB", "ANVIL_STORAGE_OPEN_SHARD_LIMIT", "10s"));
+                        data,
+                        Map.of(
+                                "ANVIL_JAVA_OPTS",
+                                "-Xmx512m",
+                                "ANVIL_STORAGE_SEGMENT_SIZE",
+                                "1MB",
+                                "ANVIL_STORAGE_OPEN_SHARD_LIMIT",
+                                "10s"));
                 S3Client s3 = suite.client();
                 S3Presigner presigner = suite.presigner();
                 GatewayConnection server = server(suite);

@@ -98,9 +98,9 @@ class GrowingClusterIT {
                         .isEqualTo(OBJECT);
             }
         }
-        assertThat(bytesOfShards(second))
+        assertThat(first.shardsOn(idOf(second)))
                 .as("half of the shards are on the second node")
-                .isGreaterThan(OBJECT.length / 2);
+                .isGreaterThanOrEqualTo(2);
     }
 
     @Test
@@ -220,6 +220,7 @@ class GrowingClusterIT {
                                 && node.drives().size() == 4));
         try (Meters meters = new Meters(added)) {
             assertThat(meters.sum("anvil_cluster_peers", "state=\"up\"")).isEqualTo(3);
+            assertThat(meters.series("anvil_storage_drive_failed")).hasSize(4);
             assertThat(meters.sum("anvil_storage_drive_failed", "service=\"storage-node\""))
                     .isZero();
         }

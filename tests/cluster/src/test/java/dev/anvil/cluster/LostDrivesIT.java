@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * With six drives and 4+2, any two drives may be lost without losing an object. The test moves their folders away.
@@ -111,7 +111,7 @@ class LostDrivesIT {
             assertThat(missing.drives).hasSize(3);
             String sharded = "size-" + (1 << 20) + "-0";
             assertThatThrownBy(() -> s3.getObjectAsBytes(b -> b.bucket("kept").key(sharded)))
-                    .isInstanceOf(SdkException.class);
+                    .isInstanceOf(S3Exception.class);
         }
         try (Instance suite = up();
                 S3Client s3 = suite.client()) {
