@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * line of parsed requests would be copied in every garbage collection, which lowers the rate in an overload.
  *
  * <p>The user is that of the previous request. A connection with several users, such as that of a proxy, never waits.
- * Other threads than that of the connection may call only {@link #endWaitAfter}.
+ * Other threads may call only {@link #endWaitAfter}.
  */
 public final class ReadPermit {
-    static final int PER_USER = Math.max(16, 4 * Runtime.getRuntime().availableProcessors());
+    public static final int PER_USER = Math.max(16, 4 * Runtime.getRuntime().availableProcessors());
 
     private @Nullable Semaphore permits;
     private @Nullable Semaphore acquired;

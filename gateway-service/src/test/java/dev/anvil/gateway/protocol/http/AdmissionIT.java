@@ -5,9 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.protocol.s3.S3Response;
+import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ReadPermit;
+import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +97,30 @@ class AdmissionIT {
                     + "--x\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + "a".repeat(100));
         }
         await().until(() -> requests("active") == PLACES / 2);
+    }
+
+    @Test
+    void aRequestThatGetsNoPermitIsReadLater() throws IOException {
+        gateway.store().tagging = S3Response.ok();
+        RawClient client = send(GET_DOCUMENT);
+        assertThat(client.receive(false).status()).isEqualTo(200);
+        Admission admission = gateway.admission();
+        List<ReadPermit> all =
+                Stream.generate(ReadPermit::new).limit(ReadPermit.PER_USER).toList();
+        try (var place = admission.enterAnonymously(admission.transfer(SlowTransferDetector.Connection.NONE))) {
+            all.forEach(place::replace);
+            all.forEach(ReadPermit::acquire);
+
+            // A request that follows another at once needs no permit, so one try is not enough.
+            await().until(() -> {
+                long start = System.nanoTime();
+                client.send(GET_DOCUMENT);
+                assertThat(client.receive(false).status()).isEqualTo(200);
+                return Duration.ofNanos(System.nanoTime() - start).toMillis() >= 500;
+            });
+        } finally {
+            all.forEach(ReadPermit::release);
+        }
     }
 
     private RawClient send(String request) throws IOException {

@@ -22,6 +22,7 @@ import dev.anvil.gateway.protocol.s3.RequestForwarder;
 import dev.anvil.gateway.protocol.s3.S3OperationProvider;
 import dev.anvil.gateway.protocol.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.protocol.s3.logging.AccessLogCollector;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.identityprovider.AccountOidcProviderSource;
@@ -103,6 +104,10 @@ final class TestGateway implements AutoCloseable {
 
     int apiPort() {
         return context.getBean(GrpcServerLifecycle.class).getPort();
+    }
+
+    Admission admission() {
+        return context.getBean(Admission.class);
     }
 
     MeterRegistry meters() {
