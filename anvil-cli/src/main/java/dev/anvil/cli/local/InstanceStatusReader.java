@@ -161,7 +161,7 @@ final class InstanceStatusReader {
         return "The store has not answered within " + deadline.toSeconds() + " seconds. "
                 + (inCluster
                         ? "A node may be frozen, or a failover is under way."
-                        : "The machine may be overloaded, or the database may hang.");
+                        : "The machine may be overloaded, or the database may be stuck.");
     }
 
     /** A node whose requests only wait stays ready, so that a health check does not restart it during a failover. */
