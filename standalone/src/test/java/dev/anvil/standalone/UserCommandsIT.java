@@ -64,10 +64,10 @@ class UserCommandsIT {
         assertThat(anvil(0, "user list")).containsPattern("auditor .* read-only-viewer");
         assertThat(anvil(0, "user administrators")).containsPattern("auditor +default .* read-only-viewer");
         anvil(0, "user test shop s3:PutObject shop-images/uploads/a.png");
-        assertThat(anvil(1, "user test shop s3:PutObject shop-images/logo.png")).startsWith("denied");
+        assertThat(anvil(3, "user test shop s3:PutObject shop-images/logo.png")).startsWith("denied");
 
         anvil(0, "user revoke shop --read shop-images");
-        await().untilAsserted(() -> anvil(1, "user test shop s3:GetObject shop-images/logo.png"));
+        await().untilAsserted(() -> anvil(3, "user test shop s3:GetObject shop-images/logo.png"));
         anvil(0, "user delete shop");
         anvil(0, "user delete auditor");
         anvil(0, "rb shop-images");

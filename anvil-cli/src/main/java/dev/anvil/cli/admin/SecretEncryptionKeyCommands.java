@@ -23,14 +23,14 @@ final class SecretEncryptionKeyCommands {
     }
 
     @Command(
-            name = "rotate",
+            name = "reencrypt",
             description = "Re-encrypt all secrets with the primary key of the metadata service.",
             footer = {
                 "",
                 "This is one step of a rotation by hand, which docs/operations/rotation.md describes.",
                 "With `anvil up`, `anvil rotate encryption-key` takes all steps."
             })
-    int rotate(@Mixin AdminCommandMixin admin) {
+    int reencrypt(@Mixin AdminCommandMixin admin) {
         return admin.run(
                 server -> server.settings().reencryptSecrets(ReencryptSecretsRequest.getDefaultInstance()),
                 rotation -> rotation.getChanged() + (rotation.getChanged() == 1 ? " secret" : " secrets")

@@ -235,7 +235,7 @@ public final class UserCommands {
     @Command(
             name = "test",
             description = {
-                "Say whether a user may do something, and why. Exit code 0: allowed; 1: denied.",
+                "Say whether a user may do something, and why. Exit code 0: allowed; 3: denied.",
                 "All policies count: those of the user, its groups and the bucket, and the permissions boundary."
             })
     int test(
@@ -251,7 +251,7 @@ public final class UserCommands {
                         .setPolicy(ShortPolicies.message(new ShortPolicy(action, resource)))
                         .build()));
         admin.show(answer, result -> (result.getAllowed() ? "allowed: " : "denied: ") + result.getReason());
-        return answer.getAllowed() ? 0 : 1;
+        return answer.getAllowed() ? 0 : 3;
     }
 
     /** Mutually exclusive options. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         description = "Compare the catalogue of the region with its drives, and report missing and orphaned shards.",
         footer = {
             "",
-            "Changes nothing, and can run while clients are served. The exit code is 1 if a blob cannot be",
+            "Changes nothing, and can run while clients are served. The exit code is 3 if a blob cannot be",
             "read any more or a drive did not answer."
         })
 final class VerifyCatalogueCommand implements Callable<Integer> {
@@ -44,7 +44,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
         return verification.blobs().lost() + verification.blobs().uncertain() == 0
                         && verification.silent().isEmpty()
                 ? 0
-                : 1;
+                : 3;
     }
 
     private Map<String, String> driveNames() {

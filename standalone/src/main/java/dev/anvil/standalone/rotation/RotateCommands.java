@@ -274,7 +274,7 @@ public final class RotateCommands {
                 String id = AesGcm.idOf(HexFormat.of().parseHex(keys.current()));
                 if (!global.text("select key_id from key_check").equals(id)) {
                     throw new CommandFailure(kind.variable() + " is not the current key of the catalogue: correct it,"
-                            + " or run `anvil admin keys rotate` first");
+                            + " or run `anvil admin keys reencrypt` first");
                 }
             }
             rewrap(databases.get().regional(), keys, new StartupProgress(System.out));

@@ -118,7 +118,7 @@ class RotateCommandsIT {
             Tool byHand = new Tool(folder, node.env());
             assertThat(byHand.run(Checkout.anvil(), "rotate", "data-keys").output())
                     .contains("not the current key");
-            documented(node, "admin keys rotate").succeeded();
+            documented(node, "admin keys reencrypt").succeeded();
             assertThat(byHand.run(Checkout.anvil(), "rotate", "data-keys")
                             .succeeded()
                             .output())
