@@ -13,6 +13,8 @@ import java.util.Optional;
 public final class DataFormat {
     public static final int CURRENT = 7;
 
+    private static final int FIRST_RELEASED = 7;
+
     /** Follows the name of the data in a refusal. */
     public static final String UNRELEASED =
             "was written by an unreleased build of Anvil, in a format that this version cannot read";
@@ -37,6 +39,8 @@ public final class DataFormat {
                     subject + " has format " + format + ", but this version of Anvil supports only formats up to "
                             + CURRENT + ": start the version that wrote it, or a newer one");
         }
-        return format < CURRENT ? Optional.of(subject + " " + UNRELEASED + ": " + HOW_TO_COPY) : Optional.empty();
+        return format < FIRST_RELEASED
+                ? Optional.of(subject + " " + UNRELEASED + ": " + HOW_TO_COPY)
+                : Optional.empty();
     }
 }
