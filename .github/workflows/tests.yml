@@ -20,7 +20,7 @@ jobs:
   tests:
     name: ${{ inputs.name }}
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (inputs.name == 'failovers' || inputs.name == 'years') && 330 || 60 }}
+    timeout-minutes: ${{ (inputs.name == 'failovers' || inputs.name == 'years') && 330 || 180 }}
     container:
       image: debian:12
       # The tests mount file systems, create network namespaces and run containers. They also wait for the end of processes
