@@ -81,6 +81,9 @@ class PreviousVersionsIT {
         unpack(archive);
         Map<UUID, DriveReader> drives = readDrives();
         try (Suite suite = Instance.up(unpacked.resolve("data"), Map.of())) {
+            assertThat(suite.anvil("admin", "verify").succeeded().output())
+                    .as("no shard is missing, and no deleted one has returned")
+                    .contains("no problems found");
             requireContent(suite);
             for (String key : List.of("small.txt", "encrypted.txt", "multipart.txt")) {
                 assertThat(readAsDocumented(suite, drives, key).equals(CONTENTS.get(key)))
