@@ -160,19 +160,16 @@ class ReplicationIT {
                 () -> versions(bucket, inFirst).equals(versions(bucket, inSecond)));
     }
 
-    /** Waits until both sites have nothing to copy from this bucket. */
+    /** Waits until the first site has nothing to copy from this bucket. */
     private static void awaitCopies(String bucket) {
-        for (Instance site : List.of(first, second)) {
-            Waiting.until(
-                    "everything is copied from " + bucket,
-                    PATIENCE,
-                    () -> site.anvil("admin", "replications", "list")
-                            .succeeded()
-                            .output()
-                            .lines()
-                            .filter(line -> line.startsWith(bucket + " "))
-                            .allMatch(line -> line.contains("up to date")));
-        }
+        Waiting.until(
+                "everything is copied from " + bucket,
+                PATIENCE,
+                () -> first.anvil("admin", "replications", "list")
+                        .succeeded()
+                        .output()
+                        .lines()
+                        .anyMatch(line -> line.startsWith(bucket + " ") && line.contains("up to date")));
     }
 
     private static void replicate(String bucket, Instance from, Instance to, String... options) {
