@@ -51,6 +51,8 @@ logging:
   level:
     # A line for each request of an unknown path, which anybody can send.
     org.springframework.web.servlet.PageNotFound: error
+    # At the stop, Tomcat takes the shared threads of gRPC for a leak, although they end with the process.
+    org.apache.catalina.loader.WebappClassLoaderBase: error
   structured:
     format:
       console: ${ANVIL_LOG_FORMAT:}

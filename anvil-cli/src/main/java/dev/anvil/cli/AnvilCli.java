@@ -5,6 +5,9 @@ import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.status.EnumWords;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +37,22 @@ public final class AnvilCli {
         GRPC_LOGGER.setLevel(Level.OFF);
         // The option belongs to the root command, which would be created with all subcommands.
         String[] words = List.of(arguments).equals(List.of("--version")) ? new String[] {"version"} : arguments;
-        return commandLine(words).execute(words);
+        CommandLine commands = commandLine(words);
+        int exitCode = commands.execute(words);
+        if (exitCode == 0 && System.out.checkError() && outputIsAFile()) {
+            CommandOutputMixin.printFinalFailure(commands, "cannot write the output: its disk may be full");
+            return CommandLine.ExitCode.SOFTWARE;
+        }
+        return exitCode;
+    }
+
+    /** A pipe has no position. Its reader may end early on purpose, as {@code head} does. */
+    private static boolean outputIsAFile() {
+        try {
+            return new FileOutputStream(FileDescriptor.out).getChannel().position() >= 0;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Returns the client commands that these arguments need; without arguments all of them. */

@@ -69,7 +69,7 @@ import picocli.CommandLine.Spec;
             "  anvil up --domain s3.example.com",
             "  anvil up --roles storage,membership",
             "",
-            "Exit codes: 0 stopped, 1 failed, 2 invalid setting."
+            "Exit codes: 0 started with --detach, 1 failed, 2 invalid setting, 130 or 143 stopped."
         })
 final class UpCommand implements Callable<Integer> {
     static final String DETACH = "--detach";

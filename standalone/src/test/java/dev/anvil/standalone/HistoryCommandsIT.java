@@ -555,11 +555,13 @@ class HistoryCommandsIT {
 
     @Test
     void objectsAndBucketsAreUndeletedUnlessTheyWerePurged() {
-        create("undeleted", Map.of("a", "1", "a.bak", "2", "folder/b", "3", "personal", "4"));
+        create("undeleted", Map.of("a", "1", "a.bak", "2", "folder/b", "3", "folder-old/c", "5", "personal", "4"));
         anvil("rm --recursive undeleted");
         anvil("undelete undeleted/a");
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
-        undo(anvil("undelete --recursive undeleted/folder/"));
+        String folder = anvil("undelete --recursive undeleted/folder");
+        assertThat(content("undeleted")).containsOnlyKeys("a", "folder/b");
+        undo(folder);
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
 
         assertThat(anvil("object purge undeleted/personal --yes"))
@@ -570,7 +572,8 @@ class HistoryCommandsIT {
         anvil("rb undeleted");
         assertThat(anvil("bucket undelete")).contains("undeleted");
         assertThat(anvil("bucket undelete undeleted")).contains("replication or a snapshot schedule");
-        assertThat(content("undeleted")).isEqualTo(Map.of("a", "1", "a.bak", "2", "folder/b", "3"));
+        assertThat(content("undeleted"))
+                .isEqualTo(Map.of("a", "1", "a.bak", "2", "folder/b", "3", "folder-old/c", "5"));
     }
 
     @Test

@@ -54,6 +54,37 @@ class UserCommandsIT {
     }
 
     @Test
+    void userOfOneFolderListsItWithoutASlash() {
+        String secret = "secret-of-the-user-of-one-folder";
+        anvil(0, "mb homes");
+        anvil(0, "user create lodger --write homes/lodger --access-key USEROFONEFOLDER1 --secret-key " + secret);
+        Tool shell = new Tool(
+                folder,
+                Map.of(
+                        "ANVIL_ENDPOINT",
+                        up.value("ANVIL_ENDPOINT"),
+                        "AWS_ACCESS_KEY_ID",
+                        "USEROFONEFOLDER1",
+                        "AWS_SECRET_ACCESS_KEY",
+                        secret));
+
+        shell.run(Checkout.anvil(), "ls", "homes/lodger").succeeded();
+        assertThat(shell.run(Checkout.anvil(), "ls", "homes/other").output()).contains("permission denied");
+        anvil(0, "user delete lodger");
+    }
+
+    @Test
+    void lostOutputIsAFailureUnlessItsReaderHasEnded() {
+        Tool shell = new Tool(folder, Map.of("ANVIL_DATA", up.data().toString()));
+
+        Tool.Outcome full = shell.run("bash", "-c", "$0 user list > /dev/full", Checkout.anvil());
+        assertThat(full.status()).isEqualTo(1);
+        assertThat(full.output()).contains("cannot write the output");
+        shell.run("bash", "-o", "pipefail", "-c", "$0 user list | true", Checkout.anvil())
+                .succeeded();
+    }
+
+    @Test
     void commandsOfTheDocumentWork() {
         Document.read("docs/operations/administration.md")
                 .script("anvil mb")

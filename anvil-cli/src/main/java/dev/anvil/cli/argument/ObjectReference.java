@@ -13,6 +13,11 @@ public record ObjectReference(String bucket, String key) {
                 : new ObjectReference(path.substring(0, slash), path.substring(slash + 1));
     }
 
+    /** Returns the prefix of the folder with this name, which does not match its neighbours. */
+    public String folder() {
+        return key.isEmpty() || key.endsWith("/") ? key : key + "/";
+    }
+
     /** Parses a reference that must contain a key. */
     public static final class WithKey implements ITypeConverter<ObjectReference> {
         @Override

@@ -38,12 +38,12 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "BUCKET/KEY",
             converter = ObjectReference.WithPrefix.class,
-            description = "The deleted object; with --recursive a bucket or a prefix.")
+            description = "The deleted object; with --recursive a bucket or a folder.")
     private ObjectReference location = new ObjectReference("", "");
 
     @Option(
             names = {"-r", "--recursive"},
-            description = "Bring back all deleted objects with this prefix.")
+            description = "Bring back all deleted objects in the folder.")
     private boolean recursive;
 
     @Option(
@@ -65,7 +65,8 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
                     "'" + location.bucket() + "' is a bucket: use --recursive to bring back all its deleted"
                             + " objects, or `anvil bucket undelete` if the bucket itself was deleted");
         }
-        ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), !recursive);
+        ObjectSelection objects =
+                new ObjectSelection(location.bucket(), recursive ? location.folder() : location.key(), !recursive);
         return history.send(server -> undelete(server, objects));
     }
 

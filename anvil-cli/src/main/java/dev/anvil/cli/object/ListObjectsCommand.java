@@ -17,6 +17,8 @@ import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -111,11 +113,19 @@ public final class ListObjectsCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** The name of a folder needs no slash, unless other keys begin with it. */
+    /** The name of a folder needs no slash, unless the user can see other keys that begin with it. */
     private <T> Listing<T> list(ObjectReference prefix, Function<String, Listing<T>> request) {
-        Listing<T> listing = request.apply(prefix.key());
-        String folder = prefix.key() + "/";
-        return (listing.isOnly(folder) ? request.apply(folder) : listing).first(Math.max(1, limit));
+        try {
+            Listing<T> listing = request.apply(prefix.key());
+            if (!listing.isOnly(prefix.folder())) {
+                return listing.first(Math.max(1, limit));
+            }
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
+                throw e;
+            }
+        }
+        return request.apply(prefix.folder()).first(Math.max(1, limit));
     }
 
     private Listing<ObjectSummary> objects(ObjectServiceClient server, String bucket, String prefix) {
