@@ -66,24 +66,32 @@ public final class InstanceLock implements AutoCloseable {
 
     /** Finds the instance by its open files, which Linux lists, if the disk of the lock file fails to read. */
     public static Optional<ProcessHandle> holderOnDeadDisk(DataFolder folder) {
-        try (InputStream lock = Files.newInputStream(folder.lock())) {
-            int _ = lock.read();
-            return Optional.empty();
+        return failsToRead(folder.lock())
+                ? ProcessHandle.allProcesses()
+                        .filter(process -> hasOpen(process, folder.lock()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private static boolean failsToRead(Path file) {
+        try (InputStream content = Files.newInputStream(file)) {
+            int _ = content.read();
+            return false;
         } catch (NoSuchFileException | AccessDeniedException _) {
-            return Optional.empty();
+            return false;
         } catch (IOException _) {
-            return ProcessHandle.allProcesses()
-                    .filter(process -> hasOpen(process, folder.lock()))
-                    .findFirst();
+            return true;
         }
     }
 
+    /** The path alone is not enough, because a healthy instance in a container can have the same one. */
     private static boolean hasOpen(ProcessHandle process, Path file) {
         return Stream.ofNullable(new File("/proc/" + process.pid() + "/fd").listFiles())
                 .flatMap(Stream::of)
                 .anyMatch(descriptor -> {
                     try {
-                        return Files.readSymbolicLink(descriptor.toPath()).equals(file);
+                        return Files.readSymbolicLink(descriptor.toPath()).equals(file)
+                                && failsToRead(descriptor.toPath());
                     } catch (IOException _) {
                         // The file was closed meanwhile.
                         return false;
