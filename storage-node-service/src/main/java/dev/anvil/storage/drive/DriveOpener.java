@@ -19,6 +19,7 @@ import dev.anvil.storage.engine.disk.FileSystemDriveDirectory.DirectIo;
 import dev.anvil.storage.engine.disk.RunBuffers;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -494,6 +495,10 @@ final class DriveOpener implements AutoCloseable {
     private LocalDrive refused(Path folder, Optional<DriveId> id, Throwable cause) {
         release(folder);
         String problem = cause instanceof StorageFailure failure ? failure.message() : FailureMessage.of(cause);
+        if (cause instanceof AccessDeniedException && !SharedFileSystemDetector.isMountPoint(folder)) {
+            // A bare mount point usually belongs to root.
+            problem += "; if a disk belongs at " + folder + ", it is not mounted";
+        }
         LOG.error("Drive rejected: {}: {}", folder, problem, cause instanceof StorageFailure ? null : cause);
         return new LocalDrive.Refused(folder, id, problem);
     }

@@ -498,7 +498,9 @@ final class RedundancyAssessment {
                 ? "They need no repair, and are complete again when the drive has loaded its index."
                 : "If its node is down, start it. If the disk has died, mount an empty one in its place. Otherwise"
                         + " they are repaired after 30 minutes by default, or after an announced"
-                        + " maintenance, but only if there are more drives than an object has shards.";
+                        + " maintenance, but only if there are more drives than an object has shards. If `anvil"
+                        + " admin drives list` shows a drive as lost that you have already replaced, run `anvil admin"
+                        + " drives remove ID --accept-loss`.";
     }
 
     private String missingLinks() {
