@@ -150,7 +150,7 @@ class YearsIT {
         for (int week = 1; week <= WEEKS_PER_YEAR; week++) {
             boolean measured = week % WEEKS_PER_MEASUREMENT == 0;
             if (measured) {
-                withClient(keys, load::growArchive);
+                withClient(keys, s3 -> load.growArchive(s3, cluster.machines().size()));
             }
             liveWeek("week-" + year + "-" + week, keys);
             if (measured) {

@@ -28,6 +28,7 @@ final class YearsLoad {
     private final List<String> documents = new ArrayList<>();
     private int nights;
     private int archived;
+    private int archiveRounds;
 
     YearsLoad(Random random) {
         this.random = random;
@@ -86,13 +87,25 @@ final class YearsLoad {
 
     /**
      * Fills segments that stay for ever. The dumps keep small objects out of them, whose deletion records would rightly
-     * stay too, and could not be told from a leak.
+     * stay too, and could not be told from a leak. More machines share each object among more drives, so they get the
+     * same data in fewer and larger batches, which still fill whole segments.
      */
-    void growArchive(S3Client s3) {
-        overwrite(s3, backups, "dump-before", random.nextInt(3 << 20, 4 << 20));
-        archive.put(s3, "film-" + archived++, random.nextInt(4 << 20, 5 << 20));
-        archive.putInParts(s3, "film-" + archived++);
-        overwrite(s3, backups, "dump-after", random.nextInt(3 << 20, 4 << 20));
+    void growArchive(S3Client s3, int machines) {
+        if (++archiveRounds % machines != 0) {
+            return;
+        }
+        writeDumps(s3, "dump-before-", machines);
+        for (int i = 0; i < machines; i++) {
+            archive.put(s3, "film-" + archived++, random.nextInt(4 << 20, 5 << 20));
+            archive.putInParts(s3, "film-" + archived++);
+        }
+        writeDumps(s3, "dump-after-", machines);
+    }
+
+    private void writeDumps(S3Client s3, String prefix, int count) {
+        for (int i = 0; i < count; i++) {
+            overwrite(s3, backups, prefix + i, random.nextInt(3 << 20, 4 << 20));
+        }
     }
 
     private void addDocument(S3Client s3) {
