@@ -34,7 +34,7 @@ final class OpenShards {
     /** Concurrent only so that shards can be counted and abandoned without the lock. */
     private final Map<ShardId, OpenShard> open = new ConcurrentHashMap<>();
 
-    private @Nullable OpenShard lastLongShard;
+    private @Nullable ShardId lastLongShard;
 
     OpenShards(
             SegmentLog log,
@@ -174,11 +174,11 @@ final class OpenShards {
 
     private void addUnit(ShardId shard, OpenShard target, RecordHeader unit, ByteBuffer... payload) {
         long location = appendOrAbort(shard, unit, payload);
-        if (target != lastLongShard && target.segmentKeys().contains(RecordLocation.segmentOf(location))) {
+        if (!shard.equals(lastLongShard) && target.segmentKeys().contains(RecordLocation.segmentOf(location))) {
             log.noteInterruptedRun();
         }
         if (unit.type() == RecordType.UNIT) {
-            lastLongShard = target;
+            lastLongShard = shard;
         }
         target.add(location, unit.length(), clock.instant());
     }
