@@ -37,8 +37,12 @@ public final class AnvilCli {
         GRPC_LOGGER.setLevel(Level.OFF);
         // The option belongs to the root command, which would be created with all subcommands.
         String[] words = List.of(arguments).equals(List.of("--version")) ? new String[] {"version"} : arguments;
-        CommandLine commands = commandLine(words);
-        int exitCode = commands.execute(words);
+        return execute(commandLine(words), words);
+    }
+
+    /** Runs a command, which fails if its output was lost. */
+    public static int execute(CommandLine commands, String[] arguments) {
+        int exitCode = commands.execute(arguments);
         if (exitCode == 0 && System.out.checkError() && outputIsAFile()) {
             CommandOutputMixin.printFinalFailure(commands, "cannot write the output: its disk may be full");
             return CommandLine.ExitCode.SOFTWARE;

@@ -52,7 +52,7 @@ public final class StandaloneApplication {
                     .equals(normalized[0])) {
                 SystemMessages.useEnglish();
                 // Reading the options of the other commands would prolong the start.
-                System.exit(commandLine(List.of(command)).execute(normalized));
+                System.exit(AnvilCli.execute(commandLine(List.of(command)), normalized));
             }
         }
         AnvilCli.main(normalized);

@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -77,9 +78,11 @@ class UserCommandsIT {
     void lostOutputIsAFailureUnlessItsReaderHasEnded() {
         Tool shell = new Tool(folder, Map.of("ANVIL_DATA", up.data().toString()));
 
-        Tool.Outcome full = shell.run("bash", "-c", "$0 user list > /dev/full", Checkout.anvil());
-        assertThat(full.status()).isEqualTo(1);
-        assertThat(full.output()).contains("cannot write the output");
+        for (String command : List.of("user list", "config show")) {
+            Tool.Outcome full = shell.run("bash", "-c", "$0 " + command + " > /dev/full", Checkout.anvil());
+            assertThat(full.status()).as(command).isEqualTo(1);
+            assertThat(full.output()).contains("cannot write the output");
+        }
         shell.run("bash", "-o", "pipefail", "-c", "$0 user list | true", Checkout.anvil())
                 .succeeded();
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -106,7 +107,9 @@ class BackupRestorationIT {
                 assertThat(counts.blobs()).isEqualTo(3L * SIZES.size());
                 assertThat(counts.lost()).isEqualTo(SIZES.size());
                 assertThat(counts.orphaned()).isEqualTo(shardsOf(SIZES));
-                String findings = verify(suite);
+                Tool.Outcome verification = suite.anvil("admin", "verify", "--json");
+                assertThat(verification.status()).isEqualTo(3);
+                String findings = verification.output();
                 assertThat(findings).contains("\"catalogueWentBack\": true", "\"bucket\": \"" + BUCKET + "\"");
                 for (int size : SIZES) {
                     String lost = "deleted-later-" + size;
