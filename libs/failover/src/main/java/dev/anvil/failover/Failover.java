@@ -632,7 +632,8 @@ public final class Failover {
                                 && (other.phase().leads() || other.phase() == ServerPhase.FOLLOWING))
                         .count()
                 == roster.members().size() - 1;
-        long limit = othersCatchUp ? CATCH_UP_WAIT_MILLIS : REWIND_WAIT_MILLIS;
+        // A pair has no other standby, and its primary cannot serve without this one.
+        long limit = othersCatchUp && !roster.isPair() ? CATCH_UP_WAIT_MILLIS : REWIND_WAIT_MILLIS;
         return since(state.awaitsRewindSince.getAsLong()) > limit ? copy(CopyReason.REWIND_UNSAFE) : null;
     }
 

@@ -34,7 +34,7 @@ class FailoverTest {
         Seed.simulate(seed, RUNS, each -> simulate(each, Set.of()));
     }
 
-    @SeededTest
+    @SeededTest(regressions = 523071415)
     void drainsShrinkTheMembersDespiteFaults(long seed) {
         Seed.simulate(seed, RUNS, FailoverTest::shrinkAndGrow);
     }
