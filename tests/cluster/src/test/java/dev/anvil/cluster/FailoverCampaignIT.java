@@ -449,6 +449,8 @@ class FailoverCampaignIT {
         try (HotKeys keys = new HotKeys(cluster.machines(), "fault-" + results.size() + "-", random, CLIENT_PAUSE);
                 PauseMeter others = new PauseMeter(cluster.except(victim))) {
             var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
+            // A busy machine can have caused a failover meanwhile, and a fault during its rewind would be a second one.
+            cluster.awaitHealthy();
             System.out.printf("%s %s of %s begins; the primary is %s%n", Instant.now(), fault, victim.name(), primary);
             if (fault == MachineFault.PLANNED_STOP) {
                 Waiting.until(
