@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.cluster.AgeSeries.Capped;
 import dev.anvil.cluster.AgeSeries.Rule;
 import dev.anvil.cluster.AgeSeries.Steady;
+import dev.anvil.testkit.DriveReader;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,12 +97,25 @@ final class AgeMeasurements {
         add("space per live byte", new Steady(0.1), 1, sum(metrics, "anvil_storage_drive_used_bytes") / bytes);
         add("segments", new Steady(30), bytes, sum(metrics, "anvil_storage_drive_segments"));
         add("shards", new Steady(200), objects, sum(metrics, "anvil_storage_drive_shards"));
-        add("deletion records", new Steady(200), objects, sum(metrics, "anvil_storage_drive_deletion_records"));
+        double obsolete = sum(metrics, "anvil_storage_drive_deletion_records") - neededDeletionRecords(machines);
+        add("obsolete deletion records", new Steady(200), objects, Math.max(0, obsolete));
         add(
                 "indexes of drives, MiB",
                 new Steady(machines.size() * 3),
                 objects,
                 sum(metrics, "anvil_storage_drive_index_bytes") / MIB);
+    }
+
+    /** These follow the dead space that compaction tolerates in each segment, which has series of its own. */
+    private static long neededDeletionRecords(List<Machine> machines) {
+        return machines.stream()
+                .flatMap(machine -> machine.drives().stream())
+                .map(disk -> await("no segment is deleted while the drive is read")
+                        .atMost(JoinedCluster.LIMIT)
+                        .ignoreExceptions()
+                        .until(() -> DriveReader.of(disk.folder()), Objects::nonNull))
+                .mapToLong(DriveReader::neededDeletionRecords)
+                .sum();
     }
 
     void catalogue(ClusterNode node, long objects) {

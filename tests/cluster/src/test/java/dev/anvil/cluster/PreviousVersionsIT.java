@@ -204,12 +204,7 @@ class PreviousVersionsIT {
     private Map<UUID, DriveReader> readDrives() throws IOException {
         Map<UUID, DriveReader> drives = new HashMap<>();
         for (Path folder : filesIn(unpacked.resolve("data/drives"))) {
-            Map<String, byte[]> files = new HashMap<>();
-            for (Path file :
-                    filesIn(folder).stream().filter(Files::isRegularFile).toList()) {
-                files.put(file.getFileName().toString(), Files.readAllBytes(file));
-            }
-            DriveReader reader = new DriveReader(files);
+            DriveReader reader = DriveReader.of(folder);
             drives.put(reader.drive(), reader);
         }
         return drives;

@@ -86,9 +86,8 @@ final class YearsLoad {
     }
 
     /**
-     * Fills segments that stay for ever. The dumps keep small objects out of them, whose deletion records would rightly
-     * stay too, and could not be told from a leak. More machines share each object among more drives, so they get the
-     * same data in fewer and larger batches, which still fill whole segments.
+     * Fills segments that stay for ever. The dumps keep most small objects out of them. More machines share each object
+     * among more drives, so they get the same data in fewer and larger batches, which still fill whole segments.
      */
     void growArchive(S3Client s3, int machines) {
         if (++archiveRounds % machines != 0) {

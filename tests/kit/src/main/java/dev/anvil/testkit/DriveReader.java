@@ -3,15 +3,21 @@ package dev.anvil.testkit;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -28,6 +34,8 @@ public final class DriveReader {
     private final UUID drive;
     private final Map<UUID, NavigableMap<Integer, byte[]>> units = new HashMap<>();
     private final Map<UUID, Integer> seals = new HashMap<>();
+    private final Set<UUID> deleted = new HashSet<>();
+    private final Set<UUID> inFooters = new HashSet<>();
 
     /** @param files the contents of the files of a drive, by their names */
     public DriveReader(Map<String, byte[]> files) {
@@ -41,6 +49,21 @@ public final class DriveReader {
         require(superblock.lines().anyMatch("format=7"::equals), "format");
         drive = UUID.fromString(superblock.replaceAll("(?ms).*^drive=(\\S+).*", "$1"));
         numbered(files, "segment-\\d{8,}\\.log").forEach(this::readSegment);
+    }
+
+    public static DriveReader of(Path folder) throws IOException {
+        Map<String, byte[]> files = new HashMap<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "{superblock,segment}-*")) {
+            for (Path file : found) {
+                files.put(file.getFileName().toString(), Files.readAllBytes(file));
+            }
+        }
+        return new DriveReader(files);
+    }
+
+    /** Counts the deleted shards that a footer still lists, and that would return without their deletion records. */
+    public long neededDeletionRecords() {
+        return deleted.stream().filter(inFooters::contains).count();
     }
 
     public UUID drive() {
@@ -86,10 +109,11 @@ public final class DriveReader {
                 }
                 case 4 -> seal(id, number);
                 case 5 -> {
+                    deleted.add(id);
                     units.remove(id);
                     seals.remove(id);
                 }
-                case 6 -> checkFooter(file, at, number, payload);
+                case 6 -> readFooter(file, at, number, payload);
                 default -> require(false, "type " + file[at + 4]);
             }
             at += Math.ceilDiv(payload.length, 64) * 64;
@@ -123,7 +147,7 @@ public final class DriveReader {
         return units.computeIfAbsent(id, _ -> new TreeMap<>());
     }
 
-    private static void checkFooter(byte[] file, int offset, int entries, byte[] footer) {
+    private void readFooter(byte[] file, int offset, int entries, byte[] footer) {
         ByteBuffer numbers = ByteBuffer.wrap(footer);
         require(
                 numbers.getLong(footer.length - 16) == offset
@@ -137,6 +161,9 @@ public final class DriveReader {
                     + text(file, at + 24, 8)
                     + text(file, at + 48, 8);
             require(!isRecord(file, at) || header.equals(text(footer, entry, 40)), "entry of a footer");
+            if (footer[entry + 16] != 5) {
+                inFooters.add(new UUID(numbers.getLong(entry), numbers.getLong(entry + 8)));
+            }
         }
     }
 
