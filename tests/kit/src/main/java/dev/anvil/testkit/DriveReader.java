@@ -34,7 +34,7 @@ public final class DriveReader {
     private final UUID drive;
     private final Map<UUID, NavigableMap<Integer, byte[]>> units = new HashMap<>();
     private final Map<UUID, Integer> seals = new HashMap<>();
-    private final Set<UUID> deleted = new HashSet<>();
+    private final Set<UUID> neededDeletions = new HashSet<>();
     private final Set<UUID> inFooters = new HashSet<>();
 
     /** @param files the contents of the files of a drive, by their names */
@@ -61,9 +61,9 @@ public final class DriveReader {
         return new DriveReader(files);
     }
 
-    /** Counts the deleted shards that a footer still lists, and that would return without their deletion records. */
+    /** Counts the deletion records whose shards an earlier segment still lists. */
     public long neededDeletionRecords() {
-        return deleted.stream().filter(inFooters::contains).count();
+        return neededDeletions.size();
     }
 
     public UUID drive() {
@@ -109,7 +109,9 @@ public final class DriveReader {
                 }
                 case 4 -> seal(id, number);
                 case 5 -> {
-                    deleted.add(id);
+                    if (inFooters.contains(id)) {
+                        neededDeletions.add(id);
+                    }
                     units.remove(id);
                     seals.remove(id);
                 }
