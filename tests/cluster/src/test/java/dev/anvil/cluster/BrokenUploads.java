@@ -9,27 +9,44 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /** Clients that disconnect in the middle of an upload, with or without closing the connection, by S3 or gRPC. */
-final class BrokenUploads {
+final class BrokenUploads implements AutoCloseable {
     private static final Duration LIFETIME = Duration.ofHours(1);
     private static final int CHUNK = 1 << 16;
 
+    /** The gateway closes a connection that cancels more than 1,000 calls in ten seconds, as a fast machine would. */
+    private static final int UPLOADS_PER_CONNECTION = 500;
+
+    /** They stay open until the end, because closing them could release what a cancelled call has left behind. */
+    private final Map<Integer, GatewayConnection> connections = new ConcurrentHashMap<>();
+
     private final S3Presigner presigner;
-    private final GatewayConnection server;
+    private final Supplier<GatewayConnection> connect;
     private final String bucket;
     private final String upload;
     private final byte[] body;
 
-    BrokenUploads(S3Presigner presigner, GatewayConnection server, String bucket, String upload, int size) {
+    /** Creates the bucket, and a multipart upload for the parts. */
+    BrokenUploads(S3Client s3, S3Presigner presigner, Supplier<GatewayConnection> connect, String bucket, int size) {
         this.presigner = presigner;
-        this.server = server;
+        this.connect = connect;
         this.bucket = bucket;
-        this.upload = upload;
+        s3.createBucket(b -> b.bucket(bucket));
+        this.upload =
+                s3.createMultipartUpload(b -> b.bucket(bucket).key("in-parts")).uploadId();
         this.body = RandomBytes.of(size, size);
+    }
+
+    String uploadId() {
+        return upload;
     }
 
     void one(int number, SplittableRandom random) {
@@ -39,11 +56,20 @@ final class BrokenUploads {
             switch (random.nextInt(4)) {
                 case 0, 1 -> overSocket(put("broken-" + number), sent, random.nextBoolean());
                 case 2 -> overSocket(part(1 + number % 1_000), sent, random.nextBoolean());
-                default -> overGrpc("broken-" + number, sent);
+                default -> overGrpc(connection(number), "broken-" + number, sent);
             }
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(GatewayConnection::close);
+    }
+
+    private GatewayConnection connection(int number) {
+        return connections.computeIfAbsent(number / UPLOADS_PER_CONNECTION, _ -> connect.get());
     }
 
     private URI put(String key) {
@@ -81,7 +107,7 @@ final class BrokenUploads {
         }
     }
 
-    private void overGrpc(String key, int sent) {
+    private void overGrpc(GatewayConnection server, String key, int sent) {
         InputStream broken = new InputStream() {
             private int at;
 

@@ -68,16 +68,12 @@ class DisconnectsIT {
                                 "10s"));
                 S3Client s3 = suite.client();
                 S3Presigner presigner = suite.presigner();
-                GatewayConnection server = server(suite);
+                BrokenUploads uploads = new BrokenUploads(s3, presigner, () -> server(suite), "broken", SIZE);
                 DriveStates states = new DriveStates(
                         suite.variablesIn("services.env").getOrDefault("STORAGE_NODE", ""),
                         suite.value("ANVIL_CLUSTER_SECRET"))) {
-            s3.createBucket(b -> b.bucket("broken"));
             StoredObjects kept = new StoredObjects("broken");
             kept.put(s3, "kept", 3 << 20);
-            String upload = s3.createMultipartUpload(b -> b.bucket("broken").key("in-parts"))
-                    .uploadId();
-            BrokenUploads uploads = new BrokenUploads(presigner, server, "broken", upload, SIZE);
             runInterruptedUploads(uploads, WARM_UP, seed);
             awaitGone(suite.pid(), states, kept, data);
             LiveObjects before = LiveObjects.of(suite.pid());
@@ -92,7 +88,7 @@ class DisconnectsIT {
                     .isLessThan(before.bytes() + KEPT_FOR_CONNECTIONS + (16 << 20));
             assertThat(after.threads()).as("threads").isLessThan(before.threads() + 2L * CLIENTS);
             assertThat(s3.listObjectsV2(b -> b.bucket("broken")).keyCount()).isEqualTo(1);
-            assertThat(s3.listParts(b -> b.bucket("broken").key("in-parts").uploadId(upload))
+            assertThat(s3.listParts(b -> b.bucket("broken").key("in-parts").uploadId(uploads.uploadId()))
                             .parts())
                     .isEmpty();
             kept.allReadBack(s3, "after all failures");
