@@ -22,8 +22,11 @@ final class BrokenUploads implements AutoCloseable {
     private static final Duration LIFETIME = Duration.ofHours(1);
     private static final int CHUNK = 1 << 16;
 
-    /** The gateway closes a connection that cancels more than 1,000 calls in ten seconds, as a fast machine would. */
-    private static final int UPLOADS_PER_CONNECTION = 500;
+    /**
+     * A quarter of these use gRPC. That exceeds the 256 streams of a connection, so leaked streams would use them up.
+     * It stays below the 1,000 cancellations in ten seconds after which the gateway closes the connection.
+     */
+    private static final int UPLOADS_PER_CONNECTION = 3_000;
 
     /** They stay open until the end, because closing them could release what a cancelled call has left behind. */
     private final Map<Integer, GatewayConnection> connections = new ConcurrentHashMap<>();
