@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import com.google.common.util.concurrent.RateLimiter;
 import dev.anvil.client.GatewayConnection;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
@@ -22,11 +24,16 @@ final class BrokenUploads implements AutoCloseable {
     private static final Duration LIFETIME = Duration.ofHours(1);
     private static final int CHUNK = 1 << 16;
 
+    /** In the long check, each cancels more calls than it has streams, so leaked streams would use them up. */
+    private static final int CONNECTIONS = 6;
+
     /**
-     * A quarter of these use gRPC. That exceeds the 256 streams of a connection, so leaked streams would use them up.
-     * It stays below the 1,000 cancellations in ten seconds after which the gateway closes the connection.
+     * The gateway closes a connection after 1,000 resets in ten seconds. A cancelled upload causes up to six, because
+     * data can follow the client's reset: https://github.com/grpc/grpc-java/issues/6560
      */
-    private static final int UPLOADS_PER_CONNECTION = 3_000;
+    private final RateLimiter cancellations = RateLimiter.create(14 * CONNECTIONS);
+
+    private final AtomicInteger calls = new AtomicInteger();
 
     /** They stay open until the end, because closing them could release what a cancelled call has left behind. */
     private final Map<Integer, GatewayConnection> connections = new ConcurrentHashMap<>();
@@ -59,7 +66,7 @@ final class BrokenUploads implements AutoCloseable {
             switch (random.nextInt(4)) {
                 case 0, 1 -> overSocket(put("broken-" + number), sent, random.nextBoolean());
                 case 2 -> overSocket(part(1 + number % 1_000), sent, random.nextBoolean());
-                default -> overGrpc(connection(number), "broken-" + number, sent);
+                default -> overGrpc(nextConnection(), "broken-" + number, sent);
             }
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
@@ -71,8 +78,9 @@ final class BrokenUploads implements AutoCloseable {
         connections.values().forEach(GatewayConnection::close);
     }
 
-    private GatewayConnection connection(int number) {
-        return connections.computeIfAbsent(number / UPLOADS_PER_CONNECTION, _ -> connect.get());
+    private GatewayConnection nextConnection() {
+        cancellations.acquire();
+        return connections.computeIfAbsent(calls.getAndIncrement() % CONNECTIONS, _ -> connect.get());
     }
 
     private URI put(String key) {
