@@ -10,12 +10,12 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
@@ -36,10 +36,9 @@ final class BrokenUploads implements AutoCloseable {
     private final AtomicInteger calls = new AtomicInteger();
 
     /** They stay open until the end, because closing them could release what a cancelled call has left behind. */
-    private final Map<Integer, GatewayConnection> connections = new ConcurrentHashMap<>();
+    private final List<GatewayConnection> connections;
 
     private final S3Presigner presigner;
-    private final Supplier<GatewayConnection> connect;
     private final String bucket;
     private final String upload;
     private final byte[] body;
@@ -47,12 +46,12 @@ final class BrokenUploads implements AutoCloseable {
     /** Creates the bucket, and a multipart upload for the parts. */
     BrokenUploads(S3Client s3, S3Presigner presigner, Supplier<GatewayConnection> connect, String bucket, int size) {
         this.presigner = presigner;
-        this.connect = connect;
         this.bucket = bucket;
         s3.createBucket(b -> b.bucket(bucket));
         this.upload =
                 s3.createMultipartUpload(b -> b.bucket(bucket).key("in-parts")).uploadId();
         this.body = RandomBytes.of(size, size);
+        this.connections = Stream.generate(connect).limit(CONNECTIONS).toList();
     }
 
     String uploadId() {
@@ -75,12 +74,12 @@ final class BrokenUploads implements AutoCloseable {
 
     @Override
     public void close() {
-        connections.values().forEach(GatewayConnection::close);
+        connections.forEach(GatewayConnection::close);
     }
 
     private GatewayConnection nextConnection() {
         cancellations.acquire();
-        return connections.computeIfAbsent(calls.getAndIncrement() % CONNECTIONS, _ -> connect.get());
+        return connections.get(calls.getAndIncrement() % CONNECTIONS);
     }
 
     private URI put(String key) {
