@@ -44,6 +44,24 @@ class AotCacheScriptTest {
     }
 
     @Test
+    void runEndsWithTheInstanceAndIsNotCountedAsFailed() throws IOException {
+        script("sleep", "/bin/sleep 0.05");
+        script("training-run", "trap '' TERM; touch runs; while [ -e runs ]; do sleep; done");
+        script("instance", "while [ -e instance ]; do ./sleep; done");
+        Tool tool = new Tool(folder, Map.of());
+        ChildProcess instance = tool.start(
+                List.of("sh", "./instance", folder.resolve("standalone.jar").toString()));
+        assertThat(start("true", "up").exitCode()).isZero();
+        await().until(() -> Files.exists(folder.resolve("runs")));
+
+        Files.delete(folder.resolve("instance"));
+
+        assertThat(instance.exitCode()).isZero();
+        tool.run("flock", "--wait", "60", "caches/aot.lock", "true").succeeded();
+        assertThat(folder.resolve("caches")).isDirectoryNotContaining("glob:**/aot-*");
+    }
+
+    @Test
     void nearlyFullDiskIsLeftToTheStore() throws IOException {
         script("sleep", "");
         script("df", "touch asked; echo header; echo disk 9000000 8400000 600000");
@@ -95,9 +113,12 @@ class AotCacheScriptTest {
     }
 
     private ChildProcess start(String mode) {
+        return start(mode, "up --ephemeral");
+    }
+
+    private ChildProcess start(String mode, String arguments) {
         String script = folder.resolve("create-aot-cache").toString();
         return new Tool(folder, Map.of("ANVIL_TRAINING_RUN", mode, "PATH", folder + ":" + System.getenv("PATH")))
-                .start(List.of(
-                        "bash", script, cache().toString(), "/jdk", folder.toString(), "load.jar", "up --ephemeral"));
+                .start(List.of("bash", script, cache().toString(), "/jdk", folder.toString(), "load.jar", arguments));
     }
 }
