@@ -99,7 +99,7 @@ final class JoinCommand implements Callable<Integer> {
             System.out.println("The node is ready to be started with `" + InvokedCommandName.asTyped() + " up --data "
                     + folder + "`.");
         } else {
-            drives.create();
+            drives.create(System.out::println);
             start(folder);
         }
         System.out.println(databaseAccess);

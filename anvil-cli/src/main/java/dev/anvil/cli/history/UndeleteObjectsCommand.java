@@ -92,7 +92,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     private String nothingFound(ObjectSelection objects) {
         return "the history has no object " + (recursive ? "in " : "") + objects + " that is deleted"
                 + (since == null ? "" : " since " + HistoryOutputFormatter.point(since)) + ". "
-                + (recursive ? "" : "For a folder add --recursive. ")
+                + (recursive ? "For a single object omit --recursive. " : "For a folder add --recursive. ")
                 + "For overwritten objects, and those that only a snapshot still has, use `anvil restore`;"
                 + " `anvil history " + objects.bucket()
                 + "` shows how far the history goes back";

@@ -10,6 +10,7 @@ import dev.anvil.cli.output.TextStyle;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;
@@ -149,6 +150,15 @@ record InstanceStatus(
         if (!state.equals(InstanceStatusReader.READY)) {
             return state + (running ? " (process " + pid + ")" : "");
         }
+        if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.OBJECTS_UNREADABLE)) {
+            return "running, but some objects cannot be read";
+        }
+        long critical = findings.stream()
+                .filter(finding -> finding.severity() == Severity.BAD)
+                .count();
+        if (critical > 0) {
+            return "running, with " + HumanReadableText.count(critical, "critical problem");
+        }
         long problems = findings.stream().filter(Finding::isProblem).count() + warnings.size();
         if (problems > 0) {
             return "running, with " + HumanReadableText.count(problems, "warning");
@@ -156,14 +166,20 @@ record InstanceStatus(
         return knowsRedundancy() ? "healthy" : "running, but its redundancy is not known";
     }
 
+    private static String label(Severity severity) {
+        return switch (severity) {
+            case BAD -> TextStyle.BAD.on(StandardStream.OUT, "CRITICAL ");
+            case WARN -> TextStyle.WARNING.on(StandardStream.OUT, "WARNING  ");
+            case INFO -> "notice   ";
+        };
+    }
+
     private String problems() {
-        String warning = TextStyle.WARNING.on(StandardStream.OUT, "WARNING  ");
         return Stream.concat(
                         findings.stream()
                                 .filter(Finding::belongsInStatus)
-                                .map(finding -> (finding.isProblem() ? warning : "notice   ")
-                                        + HumanReadableText.escaped(finding.text())),
-                        warnings.stream().map(text -> warning + HumanReadableText.escaped(text)))
+                                .map(finding -> label(finding.severity()) + HumanReadableText.escaped(finding.text())),
+                        warnings.stream().map(text -> label(Severity.WARN) + HumanReadableText.escaped(text)))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
     }

@@ -121,7 +121,8 @@ public final class ListObjectsCommand implements Callable<Integer> {
                 return listing.first(Math.max(1, limit));
             }
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
+            if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED
+                    || prefix.key().equals(prefix.folder())) {
                 throw e;
             }
         }

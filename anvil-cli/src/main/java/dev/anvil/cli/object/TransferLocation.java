@@ -23,12 +23,12 @@ sealed interface TransferLocation {
         }
 
         boolean isFolder() {
-            return key.isEmpty() || key.endsWith("/");
+            return equals(asFolder());
         }
 
         /** The folder {@code a} contains {@code a/b}, but not {@code ab}. */
         Remote asFolder() {
-            return isFolder() ? this : new Remote(bucket, key + "/");
+            return new Remote(bucket, new ObjectReference(bucket, key).folder());
         }
 
         @Override

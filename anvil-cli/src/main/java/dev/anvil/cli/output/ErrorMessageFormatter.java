@@ -45,7 +45,8 @@ public final class ErrorMessageFormatter {
             case DEADLINE_EXCEEDED -> "the server did not answer in time: see `anvil logs`";
             case UNAUTHENTICATED ->
                 "the server rejected the credentials" + inParentheses(description)
-                        + ". Check --profile, or use --data DIR for an instance on this machine";
+                        + ". Check your profile, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For an instance on"
+                        + " this machine, --data DIR is enough";
             case PERMISSION_DENIED ->
                 "permission denied" + inParentheses(description)
                         + ". An administrator can allow it with `anvil user grant`";

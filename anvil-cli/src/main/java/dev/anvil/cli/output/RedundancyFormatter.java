@@ -51,12 +51,12 @@ public final class RedundancyFormatter {
     }
 
     private static String backup(LastBackup backup) {
-        Instant time = backup.time();
-        if (time == null && backup.needsAttention()) {
-            return "none has succeeded yet";
+        if (backup.isNotSetUp()) {
+            return "none by Anvil; `anvil up --backup-to FOLDER` creates one every day";
         }
+        Instant time = backup.time();
         return time == null
-                ? "none by Anvil; `anvil up --backup-to FOLDER` creates one every day"
+                ? "none has finished yet"
                 : HumanReadableText.ago(time, Instant.now()) + ", in " + backup.place();
     }
 }

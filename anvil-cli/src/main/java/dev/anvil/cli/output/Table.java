@@ -50,7 +50,7 @@ public final class Table {
         if (heading.equals("STATE")) {
             return TextStyle.ofState(text).cell(text);
         }
-        return (text.equals("WARNING") ? TextStyle.WARNING : style).cell(text);
+        return style.cell(text);
     }
 
     public boolean hasRows() {

@@ -78,6 +78,18 @@ class InstanceStatusTest {
     }
 
     @Test
+    void criticalProblemsStandOutFromWarnings() {
+        assertThat(with(new Finding(Kind.DRIVE_FAILED, Severity.BAD, "A drive has failed", ""))
+                        .text(false)
+                        .lines())
+                .startsWith(
+                        "anvil in ./anvil-data is running, with 1 critical problem", "CRITICAL A drive has failed.");
+        assertThat(with(new Finding(Kind.OBJECTS_UNREADABLE, Severity.BAD, "Too few shards", ""))
+                        .text(false))
+                .startsWith("anvil in ./anvil-data is running, but some objects cannot be read\n");
+    }
+
+    @Test
     void showsInternalsOnlyOnRequest() {
         assertThat(instance().text(true).replaceAll(" +", " "))
                 .contains(
@@ -96,7 +108,7 @@ class InstanceStatusTest {
                         "repair 25 % of 40 objects, done in about 5 min",
                         "catalogue /data/postgres on first, 1.0 KiB used, 4.0 KiB free, 1 of 3 synchronous copies",
                         "copy /data/drive-1/catalogue: synchronous, lag 16 B",
-                        "last backup none has succeeded yet",
+                        "last backup none has finished yet",
                         "WARNING 30 objects are being repaired. Wait.");
     }
 
@@ -121,7 +133,7 @@ class InstanceStatusTest {
                         1,
                         3,
                         List.of(standby))),
-                new LastBackup(null, "", false, "the folder is missing", false),
+                new LastBackup(null, "", false, "", false, true),
                 List.of(new Finding(Kind.OBJECTS_DEGRADED, Severity.WARN, "30 objects are being repaired", "Wait.")));
     }
 

@@ -77,6 +77,7 @@ public final class CopiesProtoConverter {
         BackupDescription.Builder message = BackupDescription.newBuilder()
                 .setPlace(backup.place())
                 .setAllIncomplete(backup.allIncomplete())
+                .setScheduled(backup.scheduled())
                 .setOverdue(backup.overdue())
                 .setFailure(backup.failure());
         Optional.ofNullable(backup.time()).map(Instant::toEpochMilli).ifPresent(message::setTimeMillis);
@@ -142,6 +143,7 @@ public final class CopiesProtoConverter {
                 message.getPlace(),
                 message.getOverdue(),
                 message.getFailure(),
-                message.getAllIncomplete());
+                message.getAllIncomplete(),
+                message.getScheduled());
     }
 }

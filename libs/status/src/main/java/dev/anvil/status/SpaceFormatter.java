@@ -23,7 +23,8 @@ public final class SpaceFormatter {
         return (space.getEstimated() ? "about " : "") + bytes(space.getObjectBytes()) + " objects, "
                 + bytes(space.getHistoryBytes()) + " history, " + bytes(space.getParityBytes()) + " parity, "
                 + bytes(space.getDeletedBytes()) + " kept for backups or being deleted, "
-                + bytes(space.getGarbageBytes()) + " garbage";
+                + bytes(space.getGarbageBytes())
+                + (space.getDeletionHalted() ? " unknown to the restored catalogue" : " garbage");
     }
 
     /** Returns sentences about the free space that these drives cannot use well; empty if there is none. */

@@ -50,7 +50,7 @@ public final class CatalogueCopiesReader {
     private static final String BACKUP = """
             select b.started, coalesce(b.place, '') as place, coalesce(s.failure, '') as failure,
                    coalesce(b.finished + s.every, s.scheduled) < now() - s.every as overdue,
-                   are_all_backups_incomplete() as all_incomplete
+                   are_all_backups_incomplete() as all_incomplete, s.every is not null as scheduled
             from backup_status s
             left join (select * from backup where finished is not null order by number desc limit 1) b on true""";
 
@@ -210,7 +210,8 @@ public final class CatalogueCopiesReader {
                             row.getString("place"),
                             row.getBoolean("overdue"),
                             row.getString("failure"),
-                            row.getBoolean("all_incomplete"));
+                            row.getBoolean("all_incomplete"),
+                            row.getBoolean("scheduled"));
                 })
                 .single();
     }

@@ -2,6 +2,7 @@ package dev.anvil.metadata.history;
 
 import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.SpaceDescription.ShortenedHistory;
+import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -14,6 +15,10 @@ public final class SpaceReader {
     /** The same pages are read every time, so they stay in memory. */
     private static final long SAMPLE_BYTES = 4 << 20;
 
+    /**
+     * The usage counts a blob once for each reference. The extra references are subtracted from the history, whose
+     * expiry does not free what an object shares. Copies among objects therefore make the history look smaller.
+     */
     private static final String SHARES = """
             with usage (history) as (
                 select coalesce(sum(history_bytes) / nullif(sum(bytes + pending_bytes + history_bytes), 0), 0)
@@ -21,11 +26,13 @@ public final class SpaceReader {
                     union all select bytes, pending_bytes, history_bytes from usage_delta) as counted
             ), blobs as (
                 select sum(length) filter (where state = blob_live()) as content,
+                    sum(length::numeric * refs) as referenced,
                     sum(length * parity / data) filter (where state = blob_live()) as parity,
                     sum(length * case when retired_from is null then data + parity
                         else cardinality(drives_in(placement)) end / data) filter (where state = blob_dead()) as deleted
                 from blob tablesample system (?::real) repeatable (0))
-            select content, round(content * history) as history, parity, deleted from usage, blobs""";
+            select content, greatest(0, round(content - referenced * (1 - history))) as history, parity, deleted
+            from usage, blobs""";
 
     private final RegionalDatabase database;
     private final Duration defaultRetention;
@@ -47,6 +54,7 @@ public final class SpaceReader {
                         100.0 * SAMPLE_BYTES / Math.max(SAMPLE_BYTES, tableBytes))
                 .getFirst()
                 .setEstimated(tableBytes > SAMPLE_BYTES)
+                .setDeletionHalted(new DeletionHalt(database).state().getHalted())
                 .setShortenedForSpace(shortened("shortened_for_space"))
                 .setShortenedForQuota(shortened("shortened_for_quota"));
         // Only the included server has this setting. Others may refuse the function.

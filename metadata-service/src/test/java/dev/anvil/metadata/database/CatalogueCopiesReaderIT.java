@@ -74,11 +74,12 @@ class CatalogueCopiesReaderIT {
         jdbc.sql("""
                 insert into backup (name, place, started, finished)
                 values ('a', '/done', 'epoch', now() - interval '3 days'), ('b', '/running', now(), null)""").update();
-        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "", false));
+        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "", false, false));
 
         jdbc.sql("update backup_status set every = '2 days', failed = now(), failure = 'full'")
                 .update();
-        assertThat(reader.read().backup()).isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "full", false));
+        assertThat(reader.read().backup())
+                .isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "full", false, true));
 
         jdbc.sql("update backup_status set every = '1 day'").update();
         assertThat(reader.read().backup().overdue()).isTrue();

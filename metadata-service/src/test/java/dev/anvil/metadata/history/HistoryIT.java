@@ -421,6 +421,25 @@ class HistoryIT {
     }
 
     @Test
+    void contentThatAnObjectSharesIsNoSpaceOfTheHistory() {
+        try (HistoryFixture alone = new HistoryFixture()) {
+            BucketId files = alone.bucket(Versioning.OFF);
+            alone.catalogue.put(files, "back/whole", 1_000);
+            alone.putMultipart(files, "back/parts", 200);
+            alone.catalogue.put(files, "gone", 30);
+            alone.sizes(files).keySet().forEach(key -> alone.catalogue.delete(files, key));
+            alone.run(ChangeRequest.undelete(files, null, "back/", false));
+
+            assertThat(spaceOf(alone).read().getObjectBytes()).isEqualTo(1_200);
+            assertThat(spaceOf(alone).read().getHistoryBytes()).isEqualTo(30);
+        }
+    }
+
+    private static SpaceReader spaceOf(HistoryFixture history) {
+        return new SpaceReader(history.catalogue.database, new HistorySettings(Duration.ofDays(1), Duration.ZERO));
+    }
+
+    @Test
     void theOldestRowsOfTheLargestHistoryAreDroppedFirst() {
         try (HistoryFixture alone = new HistoryFixture()) {
             HistoryEviction eviction = new HistoryEviction(
@@ -436,12 +455,13 @@ class HistoryIT {
             assertThat(eviction.makeRoom(250, 1).getFreeSoon())
                     .as("while no shards are deleted")
                     .isFalse();
+            SpaceReader space = spaceOf(alone);
+            assertThat(space.read().getDeletionHalted()).isTrue();
             halt.resume();
             assertThat(eviction.makeRoom(700, 601).getFreeSoon())
                     .as("all history is too little")
                     .isFalse();
-            SpaceReader space =
-                    new SpaceReader(alone.catalogue.database, new HistorySettings(Duration.ofDays(1), Duration.ZERO));
+            assertThat(space.read().getDeletionHalted()).isFalse();
             assertThat(space.read().getShortenedForSpace().getBuckets()).isZero();
             assertThat(space.read().getHistoryBytes()).isEqualTo(600);
 

@@ -3,6 +3,7 @@ package dev.anvil.standalone.output;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.Disk;
 import dev.anvil.model.HumanReadableText;
+import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.setting.EphemeralSettings;
@@ -65,7 +66,8 @@ public record ReadyMessage(
                 + row("redundancy", redundancy.map(RedundancyReport::text).orElse("unknown"))
                 + redundancy.filter(RedundancyReport::isKnown).stream()
                         .flatMap(report -> report.warnings().stream())
-                        .map(finding -> row("WARNING", finding.text()))
+                        .map(finding ->
+                                row(finding.severity() == Severity.BAD ? "CRITICAL" : "WARNING", finding.text()))
                         .collect(Collectors.joining());
     }
 

@@ -12,10 +12,12 @@ import dev.anvil.storage.engine.SuperblockStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -126,11 +128,16 @@ public final class DriveFolders {
         }
     }
 
-    public void create() throws IOException {
+    /** Creates the missing drives in the data folder, and reports them unless the store is new. */
+    public void create(Consumer<String> notices) throws IOException {
         for (Path drive : drives) {
             // A link to a disk that is not mounted has no target. The storage node reports it and uses the others.
-            if (drive.startsWith(folder.drives()) && !Files.isSymbolicLink(drive)) {
+            if (drive.startsWith(folder.drives()) && Files.notExists(drive, LinkOption.NOFOLLOW_LINKS)) {
                 Files.createDirectories(drive);
+                if (Files.exists(folder.drivesUsed())) {
+                    notices.accept(drive + " did not exist, and is now an empty drive. If it had data, `anvil status`"
+                            + " shows whether the other drives can rebuild it");
+                }
             }
         }
     }

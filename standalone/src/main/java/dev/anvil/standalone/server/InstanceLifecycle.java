@@ -93,7 +93,7 @@ public final class InstanceLifecycle {
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
             drives.requireMounted();
-            drives.create();
+            drives.create(progress::print);
             folder.remember(settings.drives());
         }
         // After a failed start, the parts must have stopped before the caller releases the lock of the folder.

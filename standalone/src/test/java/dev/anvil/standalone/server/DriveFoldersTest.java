@@ -8,10 +8,14 @@ import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DriveFoldersTest {
+    private final List<String> notices = new ArrayList<>();
+
     @TempDir
     private Path root;
 
@@ -20,7 +24,7 @@ class DriveFoldersTest {
         DataFolder folder = new DataFolder(root);
         DriveFolders drives = new DriveFolders(folder, folder.drives(2));
         drives.requireMounted();
-        drives.create();
+        drives.create(notices::add);
         drives.requireMounted();
         drives.markAsUsed();
         assertThatThrownBy(drives::requireMounted)
@@ -32,12 +36,25 @@ class DriveFoldersTest {
     }
 
     @Test
+    void deletedDriveIsNotReplacedSilently() throws IOException {
+        DataFolder folder = new DataFolder(root);
+        DriveFolders drives = new DriveFolders(folder, folder.drives(2));
+        drives.create(notices::add);
+        drives.markAsUsed();
+        Files.delete(folder.drives(2).getFirst());
+
+        drives.create(notices::add);
+
+        assertThat(notices).singleElement().asString().contains("drive-1 did not exist");
+    }
+
+    @Test
     void linkToAnUnmountedDiskIsLeftAlone() throws IOException {
         DataFolder folder = new DataFolder(root);
         Files.createDirectories(folder.drives());
         Files.createSymbolicLink(folder.drives(2).getFirst(), root.resolve("mnt/disk/anvil"));
 
-        new DriveFolders(folder, folder.drives(2)).create();
+        new DriveFolders(folder, folder.drives(2)).create(notices::add);
 
         assertThat(root.resolve("mnt")).doesNotExist();
         assertThat(folder.drives(2).getLast()).isDirectory();

@@ -173,9 +173,8 @@ public final class FindingCollector {
 
     /** An external server may have backups that Anvil cannot see. */
     private static void addMissingBackup(RedundancyReport report, DriveSpace space, List<Finding> findings) {
-        if (report.backup().time() == null
+        if (report.backup().isNotSetUp()
                 && !EphemeralMode.isEnabled()
-                && !report.backup().needsAttention()
                 && space.usedBytes() >= BYTES_WORTH_A_BACKUP
                 && report.catalogue().stream().noneMatch(CatalogueServer::isExternal)) {
             findings.add(new Finding(

@@ -333,11 +333,11 @@ class RedundancyReporterTest {
 
     @Test
     void failedAndOverdueBackupsAreWarnings() {
-        backup = new LastBackup(null, "", false, "no space", false);
+        backup = new LastBackup(null, "", false, "no space", false, true);
         expect(State.COMPLETE, "4+2. Survives the loss of 2 disks.", "WARN The last backup has failed");
-        backup = new LastBackup(Instant.EPOCH, "/backups", true, "", false);
+        backup = new LastBackup(Instant.EPOCH, "/backups", true, "", false, true);
         expect(State.COMPLETE, "4+2. Survives the loss of 2 disks.", "WARN The scheduled backup is overdue");
-        backup = new LastBackup(Instant.EPOCH, "/backups", false, "", true);
+        backup = new LastBackup(Instant.EPOCH, "/backups", false, "", true, true);
         expect(State.COMPLETE, "4+2. Survives the loss of 2 disks.", "WARN No backup is complete");
     }
 

@@ -49,8 +49,9 @@ public record BackupInfo(String name, String place, Optional<Long> bytes, State 
                 Optional.of(bytes),
                 State.UNKNOWN,
                 recorded.stream()
-                        .map(known ->
-                                name.isOf(known.catalogue()) ? "its shards are not kept" : "it is of another catalogue")
+                        .map(known -> name.isOf(known.catalogue())
+                                ? "this catalogue keeps its shards only while deletions are halted"
+                                : "it is of another catalogue")
                         .toList())));
         backups.sort(Comparator.comparing(BackupInfo::name));
         return backups;
