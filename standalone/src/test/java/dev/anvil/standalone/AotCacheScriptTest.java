@@ -45,7 +45,8 @@ class AotCacheScriptTest {
 
     @Test
     void runEndsWithTheInstanceAndIsNotCountedAsFailed() throws IOException {
-        script("sleep", "/bin/sleep 0.05");
+        // The shell that watches the instance also gets the signals for its process group.
+        script("sleep", "if [ \"$1\" = 1 ]; then kill -INT $PPID $$; kill $PPID; fi; /bin/sleep 0.05");
         script("training-run", "trap '' TERM; touch runs; while [ -e runs ]; do sleep; done");
         script("instance", "while [ -e instance ]; do ./sleep; done");
         Tool tool = new Tool(folder, Map.of());
