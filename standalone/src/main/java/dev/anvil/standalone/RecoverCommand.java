@@ -234,8 +234,9 @@ final class RecoverCommand implements Callable<Integer> {
                     "At least %s missing. Mount new disks in their place, so that the objects can be repaired.%n",
                     result.missingDrives() == 1 ? "1 drive is" : result.missingDrives() + " drives are");
             if (result.doubt().isEmpty()) {
-                System.out.println("Only if you have ever used --discard-copies on this store, a missing drive may have"
-                        + " a newer catalogue. In that case, attach it and recover again.");
+                System.out.println(
+                        "If you have ever used --discard-copies on this store, a missing drive may have"
+                                + " a newer catalogue. Then attach it before the start, and repeat this command with --replace.");
             }
         }
         if (dryRun) {

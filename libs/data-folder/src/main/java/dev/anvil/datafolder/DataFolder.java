@@ -3,6 +3,8 @@ package dev.anvil.datafolder;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DriveList;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -164,6 +166,19 @@ public record DataFolder(Path root) {
     /** Exists after the first start with drives. It is beside them, so that it is visible if no disk is mounted. */
     public Path drivesUsed() {
         return root.resolve("drives.used");
+    }
+
+    /** Returns how many drives the last start had, or 0 if that is unknown. Their folders may be gone since. */
+    public int usedDriveCount() {
+        try {
+            String count = Files.isReadable(drivesUsed())
+                    ? Files.readString(drivesUsed(), StandardCharsets.ISO_8859_1)
+                            .strip()
+                    : "";
+            return count.matches("[0-9]{1,3}") ? Integer.parseInt(count) : 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public List<Path> drives(int count) {

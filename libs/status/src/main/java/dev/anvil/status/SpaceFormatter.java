@@ -20,11 +20,14 @@ public final class SpaceFormatter {
     }
 
     public static String use(SpaceDescription space) {
+        if (space.getDeletionHalted()) {
+            return "the objects of the restored catalogue, and any newer data that it does not know";
+        }
         return (space.getEstimated() ? "about " : "") + bytes(space.getObjectBytes()) + " objects, "
                 + bytes(space.getHistoryBytes()) + " history, " + bytes(space.getParityBytes()) + " parity, "
                 + bytes(space.getDeletedBytes()) + " kept for backups or being deleted, "
                 + bytes(space.getGarbageBytes())
-                + (space.getDeletionHalted() ? " unknown to the restored catalogue" : " garbage");
+                + " garbage";
     }
 
     /** Returns sentences about the free space that these drives cannot use well; empty if there is none. */

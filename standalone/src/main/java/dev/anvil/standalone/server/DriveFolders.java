@@ -4,6 +4,7 @@ import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DriveList;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
@@ -143,8 +144,8 @@ public final class DriveFolders {
     }
 
     void markAsUsed() throws IOException {
-        if (!Files.exists(folder.drivesUsed())) {
-            Files.createFile(folder.drivesUsed());
+        if (folder.usedDriveCount() != drives.size()) {
+            DurableFile.write(folder.drivesUsed(), drives.size() + "\n");
         }
     }
 }

@@ -155,8 +155,9 @@ public final class DriveSelection {
 
     private static List<Path> counted(DataFolder folder, DriveList known, Optional<SettingValue> setting) {
         List<Path> numbered = folder.drives(DriveList.MAX_DRIVES);
-        int existing =
-                known.folders().stream().mapToInt(numbered::indexOf).max().orElse(-1) + 1;
+        int existing = Math.max(
+                folder.usedDriveCount(),
+                known.folders().stream().mapToInt(numbered::indexOf).max().orElse(-1) + 1);
         boolean listed = Files.exists(folder.driveList());
         if (setting.isEmpty()) {
             return listed ? known.folders() : folder.drives(existing == 0 ? DEFAULT_COUNT : existing);

@@ -46,6 +46,7 @@ class DriveFoldersTest {
         drives.create(notices::add);
 
         assertThat(notices).singleElement().asString().contains("drive-1 did not exist");
+        assertThat(folder.usedDriveCount()).isEqualTo(2);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,14 @@ class DriveSelectionTest {
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
         assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void lastDriveIsNotForgottenWithItsFolder() throws IOException {
+        Files.createDirectories(data.drives(3).get(1));
+        Files.writeString(data.drivesUsed(), "3\n");
+
+        assertThat(DriveSelection.read(data, Optional.empty(), false).folders()).isEqualTo(data.drives(3));
     }
 
     @Test

@@ -209,8 +209,8 @@ public final class FindingCollector {
                     "",
                     Severity.WARN,
                     "Deletion of shards is halted after a restore or a recovery",
-                    "No space is freed. Check `anvil admin verify`, and if no newer catalogue exists, run"
-                            + " `anvil admin sweep resume`.",
+                    "No space is freed. Check `anvil admin verify`. If no newer backup or copy exists, run"
+                            + " `anvil admin sweep resume`, which also deletes the data that this catalogue lacks.",
                     "/admin/tasks"));
         }
     }

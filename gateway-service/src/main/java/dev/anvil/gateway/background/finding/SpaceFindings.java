@@ -33,7 +33,6 @@ final class SpaceFindings {
 
     static Optional<Finding> ofDrives(DriveSpace space, SpaceDescription use, Supplier<SpaceGrowth> recentGrowth) {
         long usable = Math.max(0, space.freeBytes() - use.getUnusableBytes());
-        boolean canDrop = use.getHistoryBytes() + use.getDeletedBytes() > 0;
         String advice = ("Anvil uses " + bytes(space.usedBytes()) + " (" + SpaceFormatter.use(use)
                         + "), other data and reserves " + bytes(space.otherBytes())
                         + ". Add drives, or delete objects: uploads"
@@ -44,10 +43,7 @@ final class SpaceFindings {
             return Optional.of(
                     use.getRoomBytes() == 0
                             ? new Finding(
-                                    Kind.SPACE_LOW,
-                                    Severity.BAD,
-                                    "No space is left, so uploads " + (canDrop ? "wait or fail" : "fail"),
-                                    advice)
+                                    Kind.SPACE_LOW, Severity.BAD, "No space is left, so uploads wait or fail", advice)
                             : new Finding(
                                     Kind.SPACE_LOW,
                                     Severity.WARN,

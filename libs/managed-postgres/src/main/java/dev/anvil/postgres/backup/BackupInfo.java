@@ -50,7 +50,7 @@ public record BackupInfo(String name, String place, Optional<Long> bytes, State 
                 State.UNKNOWN,
                 recorded.stream()
                         .map(known -> name.isOf(known.catalogue())
-                                ? "this catalogue keeps its shards only while deletions are halted"
+                                ? "this catalogue does not know it, so a sweep may delete or have deleted its shards"
                                 : "it is of another catalogue")
                         .toList())));
         backups.sort(Comparator.comparing(BackupInfo::name));
