@@ -244,7 +244,7 @@ final class BackupRows implements AutoCloseable {
         session.execute("update catalogue set halted_at = clock_timestamp(), seen_epoch = greatest(seen_epoch, epoch)");
         session.update("update backup set finished = started, tested = true where name = ?", name.value());
         describe(name, session);
-        session.execute("update backup_status set retaken = null");
+        session.execute("update backup_status set retaken = null, failed = null, failure = null");
         session.execute("update backup set losses = losses || 'RESTORE'::text where 'RESTORE' <> all (losses)");
     }
 

@@ -114,6 +114,7 @@ class BackupIT {
         try (BackupRows rows = BackupRows.open(source)) {
             BackupName killed = BackupName.create(Instant.EPOCH, rows.catalogue());
             rows.begin(killed, place.address());
+            rows.noteFailure("an earlier attempt has failed");
             Files.createFile(backups.resolve(killed.file() + ".partial"));
 
             BackupRows.Row row = BackupCreator.create(
@@ -132,6 +133,8 @@ class BackupIT {
         DatabaseUrls target = new DatabaseUrls(newDatabase("new_global"), newDatabase("new_regional"));
         execute(target.global(), "create schema " + SchemaMigrations.UNFINISHED_RESTORE + "; create table tenant ()");
         restore(place, name, target);
+        assertThat(text(target.regional(), "select count(failure) from backup_status"))
+                .isEqualTo("0");
 
         for (String query : List.of(
                 "select array_agg(blob order by blob_id) from blob",
