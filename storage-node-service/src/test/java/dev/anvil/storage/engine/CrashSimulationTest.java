@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  * deleted one does not exist, and any other shard is either complete or does not exist.
  * After a pass of the wiper, no file has the content of a shard that does not exist.
  * Half of the disks rotate. Their runs are written at random moments, while several uploads alternate.
- * The index is sometimes lost or replaced by an older one, and must always equal one that is rebuilt from the segments.
+ * The index is sometimes lost or replaced by an older one, and must equal one that is rebuilt from the segments.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class CrashSimulationTest {
@@ -53,7 +53,7 @@ class CrashSimulationTest {
     private static final DriveSettings SETTINGS =
             new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 64, Duration.ofSeconds(30), 0.3, Duration.ofSeconds(1));
 
-    @SeededTest
+    @SeededTest(regressions = 609879800)
     void acknowledgedOperationsSurviveCrashes(long first) {
         Seed.simulate(first, RUNS, seed -> new Simulation(seed, 0).run());
     }
@@ -419,7 +419,25 @@ class CrashSimulationTest {
             copy.index().discard();
             Drive rebuilt = Drive.openWithoutThreads(copy, superblock, SETTINGS, () -> now, random);
             rebuilt.checkpoint();
-            assertThat(describeIndex(disk, drive)).isEqualTo(describeIndex(copy, rebuilt));
+            List<String> dropped = droppedSegmentsInRows();
+            if (dropped.isEmpty()) {
+                assertThat(describeIndex(disk, drive)).isEqualTo(describeIndex(copy, rebuilt));
+            } else {
+                // Without its footer, a segment cannot name all of its shards. A later compaction cleans their rows.
+                assertThat(dropped).allMatch(disk::hasFailedRepeatedReads);
+                assertThat(drive.list(Optional.empty(), 1_000_000))
+                        .isEqualTo(rebuilt.list(Optional.empty(), 1_000_000));
+            }
+        }
+
+        private List<String> droppedSegmentsInRows() {
+            NavigableMap<byte[], byte[]> rows = disk.index().rows();
+            return written.keySet().stream()
+                    .map(id -> new IndexedShard(id, rows.get(IndexKey.SHARD.of(id, 0)), rows::get))
+                    .flatMap(shard -> shard.segmentsWithDeadRecords().stream())
+                    .map(Segment::nameOf)
+                    .filter(name -> !disk.list().contains(name))
+                    .toList();
         }
 
         /** Leaves out the flags of segments and the dead ranges, because a rebuild may wipe a range again. */

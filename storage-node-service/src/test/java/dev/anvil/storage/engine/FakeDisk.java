@@ -50,6 +50,7 @@ final class FakeDisk implements DriveDirectory {
     private final DiskHead head = new DiskHead();
     private RunBuffers runBuffers = RunBuffers.NONE;
     private double failureRate;
+    private final List<String> failedReads = new ArrayList<>();
     private volatile Runnable afterListing = () -> {};
     private LongConsumer onRead = _ -> {};
     private Runnable afterWrite = () -> {};
@@ -126,6 +127,7 @@ final class FakeDisk implements DriveDirectory {
     /** Returns the disk after a power failure. */
     FakeDisk afterPowerLoss() {
         FakeDisk next = new FakeDisk(random);
+        next.failedReads.addAll(failedReads);
         Map<String, FakeFile> kept = new HashMap<>(durable);
         visible.forEach((name, file) -> {
             if (!durable.containsKey(name) && random.nextBoolean()) {
@@ -249,6 +251,22 @@ final class FakeDisk implements DriveDirectory {
     private void put(String name, FakeFile file) {
         visible.put(name, file);
         durable.put(name, file);
+    }
+
+    /** A drive repeats a failed read once before it takes a block for unreadable. */
+    boolean hasFailedRepeatedReads(String name) {
+        return failedReads.indexOf(name) != failedReads.lastIndexOf(name);
+    }
+
+    private void maybeFailRead(FakeFile file) throws IOException {
+        try {
+            maybeFail("read");
+        } catch (IOException e) {
+            visible.keySet().stream()
+                    .filter(name -> file.equals(visible.get(name)))
+                    .forEach(failedReads::add);
+            throw e;
+        }
     }
 
     private void maybeFail(String doing) throws IOException {
@@ -597,7 +615,7 @@ final class FakeDisk implements DriveDirectory {
 
         @Override
         public synchronized void read(long position, ByteBuffer buffer) throws IOException {
-            disk.maybeFail("read");
+            disk.maybeFailRead(this);
             disk.onRead.accept(position);
             long end = position + buffer.remaining();
             if (disk.isRotating()) {

@@ -210,6 +210,25 @@ class ShardIndexTest {
     }
 
     @Test
+    void compactionReleasesTheDeletionsThatADamagedSegmentCouldNotName() throws IOException {
+        List<Shard> shards = on.fill(25, UNIT);
+        on.delete(shards.subList(0, 15));
+        List<Shard> later = on.fill(10, UNIT);
+        truncate(1, 10);
+        on.settle();
+        assertThat(on.disk.list()).doesNotContain(Segment.nameOf(1));
+        assertThat(on.drive.status().deletionRecords()).isEqualTo(5);
+
+        on.delete(shards.subList(15, 25));
+        on.settle();
+
+        assertThat(on.drive.status().deletionRecords()).isZero();
+        on.rebuild();
+        assertThat(on.drive.status().shards()).isEqualTo(later.size());
+        on.assertReadable(later);
+    }
+
+    @Test
     void crashAfterCompactionNeedsNoRebuild() throws IOException {
         List<Shard> shards = on.fill(60, UNIT);
         on.drive.checkpoint();
