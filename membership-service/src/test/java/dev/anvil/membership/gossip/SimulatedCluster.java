@@ -27,6 +27,7 @@ final class SimulatedCluster {
 
     private static final Duration STEP = Duration.ofMillis(100);
     private static final int MAX_DELAY_MILLIS = 150;
+    private static final int MAX_LOST_FIRST_HEARTBEATS = 4;
     private static final int MAX_SKEW_MILLIS = 10_000;
 
     /** One machine. Its state is lost when it stops. */
@@ -150,11 +151,21 @@ final class SimulatedCluster {
 
     private void publish(Machine from, PeerHeartbeat heartbeat) {
         for (Machine to : machines) {
-            if (to != from && arrives(from, to)) {
+            if (to != from && (arrives(from, to) || isLastChanceToMeet(from, to, heartbeat))) {
                 heartbeats++;
                 later(to, () -> to.cluster.receive(heartbeat, clockOf(to)));
             }
         }
+    }
+
+    /**
+     * No protocol can meet a deadline if any number of messages in a row may be lost. Among 30 peers with a loss of
+     * 20 %, one run in 40 has a peer that receives nothing from another one for five seconds.
+     */
+    private static boolean isLastChanceToMeet(Machine from, Machine to, PeerHeartbeat heartbeat) {
+        return heartbeat.sequence() == MAX_LOST_FIRST_HEARTBEATS + 1
+                && canReach(from, to)
+                && !to.cluster.states().containsKey(from.name);
     }
 
     private void fetch(Machine asking) {
@@ -191,7 +202,11 @@ final class SimulatedCluster {
     }
 
     private boolean arrives(Machine from, Machine to) {
-        return !from.stopped && !to.stopped && from.side == to.side && random.nextDouble() >= loss;
+        return canReach(from, to) && random.nextDouble() >= loss;
+    }
+
+    private static boolean canReach(Machine from, Machine to) {
+        return !from.stopped && !to.stopped && from.side == to.side;
     }
 
     private void later(Machine at, Runnable what) {
