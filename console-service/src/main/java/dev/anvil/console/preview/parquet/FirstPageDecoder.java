@@ -1,6 +1,7 @@
 package dev.anvil.console.preview.parquet;
 
 import dev.anvil.console.preview.ByteRangeReader;
+import io.airlift.compress.v3.Decompressor;
 import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
 import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
@@ -319,7 +320,7 @@ final class FirstPageDecoder {
         int length = page.remaining();
         switch (codec) {
             case UNCOMPRESSED -> page.get(content);
-            case SNAPPY -> new SnappyJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case SNAPPY -> decompress(new SnappyJavaDecompressor(), page, content);
             case GZIP -> {
                 try (var gzip = new GZIPInputStream(new ByteArrayInputStream(page.array(), from, length))) {
                     if (gzip.readNBytes(content, 0, size) < size) {
@@ -330,10 +331,20 @@ final class FirstPageDecoder {
                     throw new IllegalArgumentException("the page is damaged", e);
                 }
             }
-            case ZSTD -> new ZstdJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
-            case LZ4_RAW -> new Lz4JavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case ZSTD -> decompress(new ZstdJavaDecompressor(), page, content);
+            case LZ4_RAW -> decompress(new Lz4JavaDecompressor(), page, content);
             default -> throw new IllegalArgumentException("the compression " + codec + " is not supported");
         }
         return ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private static void decompress(Decompressor decompressor, ByteBuffer page, byte[] content) {
+        int from = page.arrayOffset() + page.position();
+        try {
+            decompressor.decompress(page.array(), from, page.remaining(), content, 0, content.length);
+        } catch (RuntimeException e) {
+            // The library reports damage with several kinds of exceptions, of which it documents only one.
+            throw new IllegalArgumentException("the page is damaged", e);
+        }
     }
 }

@@ -3,7 +3,6 @@ package dev.anvil.console.preview.parquet;
 import dev.anvil.console.preview.ByteRangeReader;
 import dev.anvil.console.preview.Preview;
 import dev.anvil.console.preview.Preview.Table;
-import io.airlift.compress.v3.MalformedInputException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -129,8 +128,7 @@ public final class ParquetPreview {
                     | IllegalArgumentException
                     | IndexOutOfBoundsException
                     | ArithmeticException
-                    | DateTimeException
-                    | MalformedInputException _) {
+                    | DateTimeException _) {
                 // This column is damaged or has an encoding that is not supported. The others are shown.
                 continue;
             }
