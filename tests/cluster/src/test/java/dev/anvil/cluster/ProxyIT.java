@@ -271,7 +271,7 @@ class ProxyIT {
                 second.stop();
                 load.awaitRounds(40);
                 assertThat(load.failures())
-                        .as("failures while a gateway drained")
+                        .as(() -> "failures while a gateway drained" + outputOf(proxies))
                         .isEmpty();
                 second.start();
                 load.awaitRounds(40);
@@ -283,8 +283,7 @@ class ProxyIT {
                 second.kill();
                 load.awaitRounds(100);
                 assertThat(load.failures())
-                        .as(() -> "failures after a gateway was killed; output of the proxies:\n"
-                                + proxies.stream().map(BehindProxy::output).collect(Collectors.joining("\n")))
+                        .as(() -> "failures after a gateway was killed" + outputOf(proxies))
                         .isEmpty();
             } finally {
                 second.start();
@@ -294,6 +293,11 @@ class ProxyIT {
             strict.forEach(S3Client::close);
             proxies.forEach(BehindProxy::close);
         }
+    }
+
+    private static String outputOf(List<BehindProxy> proxies) {
+        return "; output of the proxies:\n"
+                + proxies.stream().map(BehindProxy::output).collect(Collectors.joining("\n"));
     }
 
     private static String bucketWithOneObject(S3Client s3, ProxyKind kind, String what) {
