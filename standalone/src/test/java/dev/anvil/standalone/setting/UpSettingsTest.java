@@ -105,7 +105,11 @@ class UpSettingsTest {
 
     @Test
     void nodeInNetworkListensOnAllInterfacesAndAnnouncesItsAddress() {
-        UpSettings settings = read(Map.of(), "--network", "203.0.113.2", "--api", "127.0.0.1:0", "--s3", "127.0.0.1:0")
+        Map<String, String> network = Map.of("ANVIL_NETWORK", "203.0.113.2");
+        assertThat(read(network).cluster().listen()).hasToString("/ip4/0.0.0.0/udp/7443/quic-v1");
+        // An Anvil on this machine may be using the default ports.
+        String anyPort = "/ip4/0.0.0.0/udp/0/quic-v1";
+        UpSettings settings = read(network, "--api", "127.0.0.1:0", "--s3", "127.0.0.1:0", "--cluster", anyPort)
                 .withFreePorts(_ -> {});
         assertThat(settings.api().host()).isEqualTo("0.0.0.0");
         assertThat(settings.s3().host()).isEqualTo("0.0.0.0");
