@@ -1,7 +1,6 @@
 package dev.anvil.console.preview.parquet;
 
 import dev.anvil.console.preview.ByteRangeReader;
-import io.airlift.compress.v3.Decompressor;
 import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
 import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
@@ -316,35 +315,34 @@ final class FirstPageDecoder {
             throw new IllegalArgumentException("the page is too large");
         }
         byte[] content = new byte[size];
-        int from = page.arrayOffset() + page.position();
-        int length = page.remaining();
-        switch (codec) {
-            case UNCOMPRESSED -> page.get(content);
-            case SNAPPY -> decompress(new SnappyJavaDecompressor(), page, content);
-            case GZIP -> {
-                try (var gzip = new GZIPInputStream(new ByteArrayInputStream(page.array(), from, length))) {
-                    if (gzip.readNBytes(content, 0, size) < size) {
-                        throw new IllegalArgumentException("the page is shorter than declared");
-                    }
-                } catch (IOException | StackOverflowError e) {
-                    // GZIPInputStream calls itself for each part of a file that consists of several ones.
-                    throw new IllegalArgumentException("the page is damaged", e);
-                }
+        try {
+            if (decompressInto(content, page) == size) {
+                return ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
             }
-            case ZSTD -> decompress(new ZstdJavaDecompressor(), page, content);
-            case LZ4_RAW -> decompress(new Lz4JavaDecompressor(), page, content);
-            default -> throw new IllegalArgumentException("the compression " + codec + " is not supported");
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            // The library reports damage with several kinds of exceptions, of which it documents only one.
+            // GZIPInputStream calls itself for each part of a file that consists of several ones.
+            throw new IllegalArgumentException("the page cannot be decompressed", e);
         }
-        return ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+        throw new IllegalArgumentException("the page is shorter than declared");
     }
 
-    private static void decompress(Decompressor decompressor, ByteBuffer page, byte[] content) {
+    /** Returns the number of bytes written. */
+    private int decompressInto(byte[] content, ByteBuffer page) throws IOException {
+        byte[] in = page.array();
         int from = page.arrayOffset() + page.position();
-        try {
-            decompressor.decompress(page.array(), from, page.remaining(), content, 0, content.length);
-        } catch (RuntimeException e) {
-            // The library reports damage with several kinds of exceptions, of which it documents only one.
-            throw new IllegalArgumentException("the page is damaged", e);
-        }
+        int length = page.remaining();
+        return switch (codec) {
+            case UNCOMPRESSED -> new ByteArrayInputStream(in, from, length).readNBytes(content, 0, content.length);
+            case SNAPPY -> new SnappyJavaDecompressor().decompress(in, from, length, content, 0, content.length);
+            case ZSTD -> new ZstdJavaDecompressor().decompress(in, from, length, content, 0, content.length);
+            case LZ4_RAW -> new Lz4JavaDecompressor().decompress(in, from, length, content, 0, content.length);
+            case GZIP -> {
+                try (var gzip = new GZIPInputStream(new ByteArrayInputStream(in, from, length))) {
+                    yield gzip.readNBytes(content, 0, content.length);
+                }
+            }
+            default -> throw new IllegalArgumentException("the compression " + codec + " is not supported");
+        };
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,21 @@ class ParquetPreviewTest {
                                         "2026-12-01T08:30:02Z",
                                         "-0.01",
                                         "[c, null]"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "snappy", "gzip", "zstd", "lz4"})
+    void showsNoValuesOfAPageThatIsShorterThanDeclared(String name) throws IOException {
+        byte[] file = file(name + ".parquet");
+        int firstPage = "PAR1".length();
+        PageHeader header = Util.readPageHeader(new ByteArrayInputStream(file, firstPage, file.length - firstPage));
+        ByteArrayOutputStream changed = new ByteArrayOutputStream();
+        Util.writePageHeader(header.setUncompressed_page_size(header.getUncompressed_page_size() + 1), changed);
+        ByteBuffer.wrap(file).put(firstPage, changed.toByteArray());
+
+        Table values = Objects.requireNonNull(read(file)).tables().getFirst();
+
+        assertThat(values.rows().get(1)).contains("Ada").doesNotContain("0");
     }
 
     @Test
