@@ -1263,7 +1263,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 150
           readinessProbe:
-            exec: { command: [pg_isready, -U, anvil] }
+            exec: { command: [pg_isready, -U, anvil, -d, anvil_regional] }
             periodSeconds: 5
             timeoutSeconds: 5
           resources:
