@@ -159,7 +159,7 @@ final class SimulatedCluster {
     }
 
     /**
-     * The peers of a small cluster learn of each other only by heartbeats. Among 30 peers with a loss of
+     * Until a peer fails, those of a small cluster meet only by heartbeats. Among 30 peers with a loss of
      * 20 %, one run in 40 has a peer that receives nothing from another one for five seconds.
      */
     private static boolean isLastChanceToMeet(Machine from, Machine to, PeerHeartbeat heartbeat) {
