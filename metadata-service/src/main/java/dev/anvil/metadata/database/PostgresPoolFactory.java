@@ -103,6 +103,8 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         config.setKeepaliveTime(KEEPALIVE.toMillis());
         // The pool reconnects by itself, so an unreachable database is no reason to fail here.
         config.setInitializationFailTimeout(-1);
+        // The pool would ask its first connection for the level, and reject all others if that one broke meanwhile.
+        config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionInitSql(
                 "set statement_timeout = %d; set lock_timeout = %d; set idle_in_transaction_session_timeout = %d; %s; %s; %s"
                         .formatted(
