@@ -5,6 +5,7 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 import dev.anvil.admin.v1.GetSpaceRequest;
 import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.SpaceDescriptionOrBuilder;
+import dev.anvil.blob.WritePlan;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
 import dev.anvil.model.DriveId;
@@ -18,20 +19,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Combines what the catalogue and the drives know about the space. */
 @Component
 public final class SpaceReporter implements Supplier<SpaceDescription> {
-    /** The result is kept, because it takes a noticeable time for thousands of drives. */
-    private record Rooms(PlacementView drives, Map<DriveId, Long> free, Set<DriveId> slow, Room large, Room small) {}
+    private record Rooms(Room large, Room small) {}
 
     private final Supplier<ClusterView> views;
     private final PlacementViewSource placement;
     private final CensusCatalogueBlockingStub census;
-    private @Nullable Rooms latest;
+    private final PlacementSampler largeBlobs = new PlacementSampler(UnaryOperator.identity());
+    private final PlacementSampler smallBlobs = new PlacementSampler(WritePlan::asCopies);
 
     SpaceReporter(Supplier<ClusterView> views, PlacementViewSource placement, Channel metadata) {
         this.views = views;
@@ -65,21 +66,11 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
                 .build();
     }
 
+    /** One caller at a time, because each calculation starts a platform thread. */
     private synchronized Rooms rooms(PlacementView drives, ClusterView view) {
         Map<DriveId, Long> free = Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull);
         Set<DriveId> slow = free.keySet().stream().filter(view::isSlow).collect(Collectors.toSet());
-        if (latest == null
-                || !latest.drives().equals(drives)
-                || !latest.free().equals(free)
-                || !latest.slow().equals(slow)) {
-            latest = new Rooms(
-                    drives,
-                    free,
-                    slow,
-                    Room.forLargeObjects(drives, free, slow),
-                    Room.forSmallObjects(drives, free, slow));
-        }
-        return latest;
+        return new Rooms(Room.exact(drives, free, slow, largeBlobs), Room.exact(drives, free, slow, smallBlobs));
     }
 
     private static long shardBytes(SpaceDescriptionOrBuilder space) {

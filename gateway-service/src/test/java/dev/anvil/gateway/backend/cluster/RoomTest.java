@@ -19,14 +19,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RoomTest {
     private static final int OBJECT = 24;
+
+    /** The layouts share it and the ids of their drives, so a sample that is used for other drives would be noticed. */
+    private static final PlacementSampler SAMPLER = new PlacementSampler(UnaryOperator.identity());
 
     /** The free space of each drive, with a slash between nodes. A tilde marks a slow drive. */
     @ParameterizedTest
@@ -65,30 +71,58 @@ class RoomTest {
         }
         PlacementView view = new PlacementView(drives);
 
-        long promised = Room.forLargeObjects(view, free, slow).objectBytes();
+        long promised = Room.exact(view, free, slow, SAMPLER).objectBytes();
 
         assertThat(Room.estimate(view, free))
-                .isCloseTo(Room.forLargeObjects(view, free, Set.of()).objectBytes(), withinPercentage(10));
+                .isCloseTo(Room.exact(view, free, Set.of(), SAMPLER).objectBytes(), withinPercentage(10));
         assertThat(promised).isCloseTo(fill(view, free, slow), withinPercentage(3));
     }
 
     @Test
     void theExactRoomIsNotComputedOnTheThreadOfTheRequest() {
-        List<PlacementDrive> drives = new ArrayList<>();
-        Map<DriveId, Long> free = new HashMap<>();
-        for (int i = 0; i < 36; i++) {
-            DriveId id = new DriveId(new UUID(2, i));
-            drives.add(new PlacementDrive(id, new NodeId(new UUID(1, i % 3)), "", 1, DriveState.UP));
-            free.put(id, 10_000L * (i + 1));
-        }
-        PlacementView view = new PlacementView(drives);
+        PlacementView view = unequalDrives(36);
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        var _ = Room.forLargeObjects(view, free, Set.of());
-        var _ = Room.forSmallObjects(view, free, Set.of());
+        var _ = Room.exact(view, freeAfterWriting(0, view), Set.of(), SAMPLER);
 
-        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10 << 20);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(5 << 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {18, 360})
+    void writesChangeTheRoomWithoutNewSamples(int drives) {
+        PlacementView view = unequalDrives(drives);
+        AtomicInteger plans = new AtomicInteger();
+        PlacementSampler sampler = new PlacementSampler(plan -> {
+            plans.incrementAndGet();
+            return plan;
+        });
+        Room before = Room.exact(view, freeAfterWriting(0, view), Set.of(), sampler);
+        assertThat(plans.getAndSet(0)).isPositive();
+        Map<DriveId, Long> free = freeAfterWriting(100 << 20, view);
+
+        Room after = Room.exact(view, free, Set.of(), sampler);
+
+        assertThat(plans).hasValue(0);
+        assertThat(after.objectBytes()).isLessThan(before.objectBytes());
+        assertThat(after).isEqualTo(Room.exact(view, free, Set.of(), new PlacementSampler(UnaryOperator.identity())));
+    }
+
+    private static PlacementView unequalDrives(int count) {
+        return new PlacementView(IntStream.range(0, count)
+                .mapToObj(i -> new PlacementDrive(
+                        new DriveId(new UUID(2, i)),
+                        new NodeId(new UUID(1, i % 3)),
+                        "",
+                        (4L + i % 5) << 40,
+                        DriveState.UP))
+                .toList());
+    }
+
+    private static Map<DriveId, Long> freeAfterWriting(long bytesPerDrive, PlacementView view) {
+        return view.drives().stream()
+                .collect(Collectors.toMap(PlacementDrive::id, drive -> drive.weight() - bytesPerDrive));
     }
 
     private static long fill(PlacementView all, Map<DriveId, Long> free, Set<DriveId> slow) {
