@@ -318,12 +318,11 @@ final class MemberServer {
 
     /**
      * Does the slow parts of a handover while the primary still serves. A standby that changes to another primary
-     * receives the current segment of the log twice more, so that segment should be nearly empty. A full disk has no
-     * room for a new one.
+     * receives the current segment of the log twice more, so that segment should be nearly empty.
      */
-    void checkpoint() throws SQLException, InterruptedException {
+    void checkpoint() throws IOException, SQLException, InterruptedException {
         session().checkpoint();
-        if (isFull()) {
+        if (postgres != null && !postgres.hasRoomForSegment()) {
             return;
         }
         session().beginSegment();

@@ -27,6 +27,7 @@ public final class MemberPostgres {
 
     private final PostgresTools tools;
     private final PrimarySettingsFile settings;
+    private final SpaceReserve reserve;
     private final SpaceMonitor space;
     private final Standby standby;
 
@@ -36,7 +37,7 @@ public final class MemberPostgres {
         this.tools = tools;
         PostgresFolder folder = tools.folder();
         EmbeddedPostgres.requireVersion(folder);
-        SpaceReserve reserve = new SpaceReserve(folder.reserve(), Files.getFileStore(folder.root())::getUsableSpace);
+        reserve = new SpaceReserve(folder.reserve(), Files.getFileStore(folder.root())::getUsableSpace);
         reserve.prepareStart();
         DurableFile.write(folder.memberMark(), "");
         // The slots of a former primary would keep its log for ever.
@@ -65,6 +66,11 @@ public final class MemberPostgres {
 
     public boolean isFull() {
         return space.isFull();
+    }
+
+    /** A disk that counts as full usually still has that room, at least from its reserve. */
+    public boolean hasRoomForSegment() throws IOException {
+        return reserve.hasRoomForSegment();
     }
 
     /** Does not touch the disk, which may hang. */

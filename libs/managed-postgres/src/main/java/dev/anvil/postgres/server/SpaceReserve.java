@@ -45,6 +45,11 @@ final class SpaceReserve {
         return free.bytes() + size();
     }
 
+    /** Returns whether the log can grow by a segment before the space becomes scarce. */
+    boolean hasRoomForSegment() throws IOException {
+        return free.bytes() >= SCARCE + ControlSession.SEGMENT_BYTES;
+    }
+
     /** Gives everything back if the file system is nearly full. */
     void prepareStart() throws IOException {
         if (size() > 0 && free.bytes() < HALF) {

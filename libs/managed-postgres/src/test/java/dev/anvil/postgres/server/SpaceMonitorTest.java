@@ -90,6 +90,21 @@ class SpaceMonitorTest {
     }
 
     @Test
+    void theReserveMakesRoomForTheSegmentOfAHandoverUnlessAnotherProgramTakesIt() throws Exception {
+        monitor.check();
+        unusedByOthers = SpaceReserve.SIZE;
+        assertThat(reserve.hasRoomForSegment()).isFalse();
+
+        monitor.check();
+        assertThat(monitor.isFull()).isTrue();
+        assertThat(reserve.hasRoomForSegment()).isTrue();
+
+        unusedByOthers -= 20 * MEGABYTE;
+        monitor.check();
+        assertThat(reserve.hasRoomForSegment()).isFalse();
+    }
+
+    @Test
     void aServerThatStartsOnAFullDiskKeepsRefusing() throws Exception {
         monitor = new SpaceMonitor(reserve, true, Duration.ofSeconds(10), applied::add);
         unusedByOthers = SpaceMonitor.LIMIT - MEGABYTE;
