@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * Finds out how fast each drive fills, by placing a sample of blobs. Samples are cached, because they are expensive and
- * do not depend on the free space, which changes with every write. Thread-safe.
+ * Finds out how fast each drive fills, by placing a sample of blobs. Samples are cached, because they are expensive.
+ * Writes make new ones necessary only if they change the order in which the drives will become full. Thread-safe.
  */
 final class PlacementSampler {
     /** The drives that one sample draws. Few drives get the larger number of blobs, because each of them matters. */
@@ -61,10 +61,18 @@ final class PlacementSampler {
     }
 
     Sample sample(PlacementView view, Set<DriveId> slow) {
-        Set<PlacementDrive> writable =
-                view.drives().stream().filter(PlacementDrive::takesNewShards).collect(Collectors.toUnmodifiableSet());
+        Set<PlacementDrive> writable = view.drives().stream()
+                .filter(PlacementDrive::takesNewShards)
+                .map(PlacementSampler::rounded)
+                .collect(Collectors.toUnmodifiableSet());
         return samples.get(
                 new Key(writable, view.schemeForWriting().orElseThrow(), slow), _ -> draw(view, DRAWS, slow, layout));
+    }
+
+    /** Keeps the first eight bits of the weight. On ZFS, the size of a drive changes with the use of other datasets. */
+    private static PlacementDrive rounded(PlacementDrive drive) {
+        long step = Math.max(1, Long.highestOneBit(drive.weight()) >> 7);
+        return new PlacementDrive(drive.id(), drive.node(), drive.zone(), drive.weight() / step * step, drive.state());
     }
 
     private static Sample draw(PlacementView view, int draws, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +34,12 @@ class RoomTest {
 
     /** The layouts share it and the ids of their drives, so a sample that is used for other drives would be noticed. */
     private static final PlacementSampler SAMPLER = new PlacementSampler(UnaryOperator.identity());
+
+    private final AtomicInteger plans = new AtomicInteger();
+    private final PlacementSampler counting = new PlacementSampler(plan -> {
+        plans.incrementAndGet();
+        return plan;
+    });
 
     /** The free space of each drive, with a slash between nodes. A tilde marks a slow drive. */
     @ParameterizedTest
@@ -84,7 +91,7 @@ class RoomTest {
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        var _ = Room.exact(view, freeAfterWriting(0, view), Set.of(), SAMPLER);
+        var _ = Room.exact(view, freeAfterWriting(0, view), Set.of(), new PlacementSampler(UnaryOperator.identity()));
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(5 << 20);
     }
@@ -93,20 +100,36 @@ class RoomTest {
     @ValueSource(ints = {18, 360})
     void writesChangeTheRoomWithoutNewSamples(int drives) {
         PlacementView view = unequalDrives(drives);
-        AtomicInteger plans = new AtomicInteger();
-        PlacementSampler sampler = new PlacementSampler(plan -> {
-            plans.incrementAndGet();
-            return plan;
-        });
-        Room before = Room.exact(view, freeAfterWriting(0, view), Set.of(), sampler);
+        Room before = Room.exact(view, freeAfterWriting(0, view), Set.of(), counting);
         assertThat(plans.getAndSet(0)).isPositive();
         Map<DriveId, Long> free = freeAfterWriting(100 << 20, view);
 
-        Room after = Room.exact(view, free, Set.of(), sampler);
+        Room after = Room.exact(view, free, Set.of(), counting);
 
         assertThat(plans).hasValue(0);
         assertThat(after.objectBytes()).isLessThan(before.objectBytes());
         assertThat(after).isEqualTo(Room.exact(view, free, Set.of(), new PlacementSampler(UnaryOperator.identity())));
+    }
+
+    @Test
+    void unevenWritesToNearlyFullDrivesOfChangingSizeRarelyNeedNewSamples() {
+        List<PlacementDrive> drives = unequalDrives(36).drives();
+        Map<DriveId, Long> free = new HashMap<>();
+        drives.forEach(drive -> free.put(drive.id(), drive.weight() / 10));
+        Random random = new Random(1);
+        var _ = Room.exact(new PlacementView(drives), free, Set.of(), counting);
+        int plansOfFirstCall = plans.getAndSet(0);
+
+        for (int call = 0; call < 20; call++) {
+            free.replaceAll((_, bytes) -> bytes - random.nextLong(200 << 20));
+            List<PlacementDrive> resized = drives.stream()
+                    .map(drive -> new PlacementDrive(
+                            drive.id(), drive.node(), "", drive.weight() + random.nextLong(1 << 30), DriveState.UP))
+                    .toList();
+            var _ = Room.exact(new PlacementView(resized), free, Set.of(), counting);
+        }
+
+        assertThat(plans.get() / 20).isLessThan(plansOfFirstCall / 4);
     }
 
     private static PlacementView unequalDrives(int count) {
