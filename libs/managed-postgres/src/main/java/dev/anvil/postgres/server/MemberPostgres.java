@@ -68,7 +68,7 @@ public final class MemberPostgres {
         return space.isFull();
     }
 
-    /** A disk that counts as full usually still has that room, at least from its reserve. */
+    /** A disk that counts as full usually still has room for a segment of the log, at least from its reserve. */
     public boolean hasRoomForSegment() throws IOException {
         return reserve.hasRoomForSegment();
     }

@@ -45,9 +45,9 @@ final class SpaceReserve {
         return free.bytes() + size();
     }
 
-    /** Returns whether the log can grow by a segment before the space becomes scarce. */
+    /** Returns whether the log can grow by a segment and a half before additions are refused at once. */
     boolean hasRoomForSegment() throws IOException {
-        return free.bytes() >= SCARCE + ControlSession.SEGMENT_BYTES;
+        return free.bytes() >= SCARCE && available() >= SpaceMonitor.HARD_LIMIT + ControlSession.SEGMENT_BYTES * 3L / 2;
     }
 
     /** Gives everything back if the file system is nearly full. */

@@ -91,7 +91,9 @@ class SpaceMonitorTest {
 
     @Test
     void theReserveMakesRoomForTheSegmentOfAHandoverUnlessAnotherProgramTakesIt() throws Exception {
-        monitor.check();
+        checkRepeatedly();
+        unusedByOthers = SpaceReserve.SIZE + 40 * MEGABYTE;
+        assertThat(reserve.hasRoomForSegment()).isTrue();
         unusedByOthers = SpaceReserve.SIZE;
         assertThat(reserve.hasRoomForSegment()).isFalse();
 
@@ -99,7 +101,7 @@ class SpaceMonitorTest {
         assertThat(monitor.isFull()).isTrue();
         assertThat(reserve.hasRoomForSegment()).isTrue();
 
-        unusedByOthers -= 20 * MEGABYTE;
+        unusedByOthers -= 16 * MEGABYTE;
         monitor.check();
         assertThat(reserve.hasRoomForSegment()).isFalse();
     }
