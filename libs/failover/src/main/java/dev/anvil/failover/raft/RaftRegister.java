@@ -4,6 +4,7 @@ import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork.Kind;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -52,8 +53,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftRegister implements Closeable {
     private static final int PROPOSAL_TIMEOUT_SECONDS = 2;
+    private static final long MIN_FREE_BYTES = 2 << 20;
 
     private final String self;
+    private final File folder;
     private final RaftNetwork network;
     private final Register register;
     private final RaftGroupId group;
@@ -72,6 +75,7 @@ public final class RaftRegister implements Closeable {
     public RaftRegister(String self, Roster roster, Path folder, RaftNetwork network, Consumer<Roster> accepted)
             throws IOException {
         this.self = self;
+        this.folder = folder.toFile();
         this.network = network;
         this.register = new Register(accepted);
         this.group = RaftGroupId.valueOf(new UUID(0, roster.generation().number()));
@@ -127,7 +131,18 @@ public final class RaftRegister implements Closeable {
         if (register.logFailed || logHangs()) {
             throw new IOException("this member cannot write its log of Raft");
         }
+        requireSpace();
         return network.call(recipient, kind, message);
+    }
+
+    /**
+     * On a full disk, Ratis replaces the file with its term and vote by an empty one, and can never start again. Both
+     * change only after an exchange of messages, because each election begins with a pre-vote.
+     */
+    private void requireSpace() throws IOException {
+        if (folder.getUsableSpace() < MIN_FREE_BYTES && folder.exists()) {
+            throw new IOException("this member does not vote while its disk is full: " + folder);
+        }
     }
 
     private synchronized boolean logHangs() throws IOException {
@@ -162,6 +177,7 @@ public final class RaftRegister implements Closeable {
     }
 
     public byte[] receive(Kind kind, byte[] message) throws IOException {
+        requireSpace();
         return switch (kind) {
             case REQUEST_VOTE ->
                 server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
