@@ -52,8 +52,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A failover adds about two kilobytes to the log, and a healthy cluster adds nothing. Therefore it has no snapshots.
  */
 public final class RaftRegister implements Closeable {
+    /** A member with less space does not vote. It can still pass its own proposals to the others. */
+    public static final long MIN_FREE_BYTES = 2 << 20;
+
     private static final int PROPOSAL_TIMEOUT_SECONDS = 2;
-    private static final long MIN_FREE_BYTES = 2 << 20;
 
     private final String self;
     private final File folder;
@@ -132,12 +134,15 @@ public final class RaftRegister implements Closeable {
             throw new IOException("this member cannot write its log of Raft");
         }
         requireSpace();
-        return network.call(recipient, kind, message);
+        byte[] answer = network.call(recipient, kind, message);
+        requireSpace();
+        return answer;
     }
 
     /**
      * On a full disk, Ratis replaces the file with its term and vote by an empty one, and can never start again. Both
-     * change only after an exchange of messages, because each election begins with a pre-vote.
+     * change only after an exchange of messages, because each election begins with a pre-vote. The disk can
+     * still fill up between this check and the write.
      */
     private void requireSpace() throws IOException {
         if (folder.getUsableSpace() < MIN_FREE_BYTES && folder.exists()) {

@@ -322,6 +322,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private Duration propose() {
         Failover current = failover;
         try {
+            if (current.roster().hasFailover() && current.route().isEmpty()) {
+                server.makeRoomForElection();
+            }
             voter.maintain(current);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -4,10 +4,12 @@ import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.LogPosition;
 import dev.anvil.failover.Roster;
+import dev.anvil.failover.raft.RaftRegister;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.member.CatalogueNodeStart.SinglePrimary;
 import dev.anvil.postgres.server.ControlSession;
+import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.MemberPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
@@ -355,6 +357,13 @@ final class MemberServer {
             Path aside = folder.root().resolve("data.before-" + Instant.now().getEpochSecond());
             DurableFile.move(folder.data(), aside);
             LOG.warn("The cluster does not use the catalogue of this node; delete it after the next backup: {}", aside);
+        }
+    }
+
+    /** Gives up the reserve if this member could not vote otherwise. Thread-safe. */
+    void makeRoomForElection() throws IOException {
+        if (folder.root().toFile().getUsableSpace() < RaftRegister.MIN_FREE_BYTES) {
+            EmbeddedPostgres.makeRoomForStart(folder.root());
         }
     }
 

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A file that occupies space next to PostgreSQL's data and gives it back when the file system is full: the first half
- * while PostgreSQL runs, so that deletions succeed, and the second half only before a start. PostgreSQL cannot start on
- * a full file system, since it writes to its log during the recovery.
+ * while PostgreSQL runs, so that deletions succeed, and the second half only for a start or an election. PostgreSQL
+ * cannot start on a full file system, since it writes to its log during the recovery.
  */
 final class SpaceReserve {
     /** Four segments of the write-ahead log. A start needs one or two, and some tables grow during the recovery. */
