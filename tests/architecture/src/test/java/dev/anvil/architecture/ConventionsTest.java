@@ -57,6 +57,7 @@ class ConventionsTest {
                     "the indexes of the drives grow with the stored shards, and have a limit of their own"),
             Map.entry("UserRateLimiter", "two numbers for each user"),
             Map.entry("QuotaGuard", "two numbers for each bucket"),
+            Map.entry("PlacementSampler", "two numbers for each drive of a sample, and 25,000 drives at most"),
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
             Map.entry("SharedPolls", "1,000 cursors; pages with events have the account feed-pages"),
             Map.entry("TokenSignatureVerifier", "50 documents of at most 64 KiB"),
