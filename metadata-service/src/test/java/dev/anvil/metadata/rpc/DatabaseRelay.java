@@ -34,7 +34,7 @@ final class DatabaseRelay implements AutoCloseable {
                         socket.getInetAddress().getHostAddress() + ":" + socket.getLocalPort());
     }
 
-    void interrupt() {
+    synchronized void interrupt() {
         interrupted = true;
         ends.forEach(DatabaseRelay::drop);
         ends.clear();
@@ -58,22 +58,26 @@ final class DatabaseRelay implements AutoCloseable {
     private void accept() {
         while (!socket.isClosed()) {
             try {
-                Socket near = socket.accept();
-                if (interrupted) {
-                    refused.incrementAndGet();
-                    drop(near);
-                    continue;
-                }
-                Socket far = new Socket(target.getHost(), target.getPort());
-                ends.add(near);
-                ends.add(far);
-                Thread.ofVirtual().start(() -> pipe(near, far));
-                Thread.ofVirtual().start(() -> pipe(far, near));
+                connect(socket.accept());
             } catch (IOException _) {
                 // The relay was closed or the server is down. The client notices it.
                 continue;
             }
         }
+    }
+
+    /** Synchronized, so that a connection that is being opened does not survive an interruption. */
+    private synchronized void connect(Socket near) throws IOException {
+        if (interrupted) {
+            refused.incrementAndGet();
+            drop(near);
+            return;
+        }
+        Socket far = new Socket(target.getHost(), target.getPort());
+        ends.add(near);
+        ends.add(far);
+        Thread.ofVirtual().start(() -> pipe(near, far));
+        Thread.ofVirtual().start(() -> pipe(far, near));
     }
 
     private static void pipe(Socket from, Socket to) {
