@@ -117,7 +117,7 @@
     <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf-maven-plugin.version>3.10.1</protobuf-maven-plugin.version>
-    <ratis.version>3.2.2</ratis.version>
+    <ratis.version>3.3.0</ratis.version>
     <playwright.version>1.64.0</playwright.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <resilience4j.version>2.4.0</resilience4j.version>

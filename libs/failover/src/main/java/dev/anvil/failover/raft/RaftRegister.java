@@ -8,10 +8,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -58,7 +56,6 @@ public final class RaftRegister implements Closeable {
     public static final long MIN_FREE_BYTES = 2 << 20;
 
     private static final int PROPOSAL_TIMEOUT_SECONDS = 2;
-    private static final int STUCK_SECONDS = 15;
 
     private final String self;
     private final File folder;
@@ -72,10 +69,6 @@ public final class RaftRegister implements Closeable {
     // An entry that was not durable yet, and when that was first seen. Guarded by this.
     private long awaitedIndex = RaftLog.INVALID_LOG_INDEX;
     private long awaitedSinceNanos;
-
-    // The first and the last of a series of proposals that a known leader has not stored. Guarded by this.
-    private OptionalLong firstRefusalNanos = OptionalLong.empty();
-    private long lastRefusalNanos;
 
     /**
      * @param self the id of a member of the roster
@@ -182,47 +175,10 @@ public final class RaftRegister implements Closeable {
         List<String> others =
                 ids(proposal).stream().filter(id -> !id.equals(self)).toList();
         if (others.isEmpty() || server.getDivision(group).getInfo().getLeaderId() != null) {
-            try {
-                byte[] newest = passToLeader(message);
-                noteSuccess();
-                return RosterJson.read(newest, Roster.class);
-            } catch (IOException e) {
-                noteRefusal();
-                throw e;
-            }
+            return RosterJson.read(passToLeader(message), Roster.class);
         }
         String any = others.get(Math.floorMod(attempts.getAndIncrement(), others.size()));
         return RosterJson.read(network.call(any, Kind.PROPOSAL, message), Roster.class);
-    }
-
-    private synchronized void noteSuccess() {
-        firstRefusalNanos = OptionalLong.empty();
-    }
-
-    private synchronized void noteRefusal() {
-        long now = System.nanoTime();
-        if (!isBeingRefused()) {
-            firstRefusalNanos = OptionalLong.of(now);
-        }
-        lastRefusalNanos = now;
-    }
-
-    private boolean isBeingRefused() {
-        return firstRefusalNanos.isPresent()
-                && System.nanoTime() - lastRefusalNanos < TimeUnit.SECONDS.toNanos(STUCK_SECONDS / 2);
-    }
-
-    /** Returns whether Raft has a leader that stores nothing. Its heartbeats prevent the election of another one. */
-    public synchronized boolean isStuck() {
-        return isBeingRefused()
-                && lastRefusalNanos - firstRefusalNanos.getAsLong() > TimeUnit.SECONDS.toNanos(STUCK_SECONDS);
-    }
-
-    /** Describes the state of Ratis for the log. */
-    public String describe() throws IOException {
-        RaftServer.Division division = server.getDivision(group);
-        return division + ", applied " + division.getInfo().getLastAppliedIndex() + ", next for followers "
-                + Arrays.toString(division.getInfo().getFollowerNextIndices());
     }
 
     public byte[] receive(Kind kind, byte[] message) throws IOException {
@@ -231,7 +187,7 @@ public final class RaftRegister implements Closeable {
             case REQUEST_VOTE ->
                 server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
             case APPEND_ENTRIES ->
-                server.appendEntries(AppendEntriesRequestProto.parseFrom(message))
+                server.appendEntries(limitCommit(AppendEntriesRequestProto.parseFrom(message)))
                         .toByteArray();
             case INSTALL_SNAPSHOT ->
                 server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message))
@@ -242,6 +198,20 @@ public final class RaftRegister implements Closeable {
             case PROPOSAL -> passToLeader(message);
             case PROPOSAL_FOR_LEADER -> store(message);
         };
+    }
+
+    /**
+     * A follower may commit only entries that it has compared with those of the leader. At the beginning of the log,
+     * Ratis 3.3.0 commits one more. If that entry is from a deposed leader, the follower then refuses all others.
+     */
+    private static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
+        if (request.hasPreviousLog()) {
+            return request;
+        }
+        long lastCompared = request.getEntriesCount() - 1L;
+        return request.toBuilder()
+                .setLeaderCommit(Math.min(request.getLeaderCommit(), lastCompared))
+                .build();
     }
 
     private byte[] passToLeader(byte[] proposal) throws IOException {

@@ -1,7 +1,6 @@
 package dev.anvil.failover.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.failover.CatalogueMember;
@@ -15,12 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three members, of which the second and the third have their logs on a disk that may become full. */
+/** Three members, of which the second and the third have their logs on a disk that becomes full. */
 class RaftRegisterIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final List<String> IDS = List.of("first", "second", "third");
@@ -35,7 +33,6 @@ class RaftRegisterIT {
     private final Map<String, RaftRegister> members = new ConcurrentHashMap<>();
     private final AtomicInteger messages = new AtomicInteger();
     private volatile boolean connected;
-    private volatile boolean refusesProposals;
 
     @TempDir
     private Path folder;
@@ -47,7 +44,7 @@ class RaftRegisterIT {
         LoopDisk disk = new LoopDisk(folder.resolve("image"), folder.resolve("disk"));
         disk.mount();
         try {
-            start(disk.folder());
+            start(disk);
             disk.fill();
             connected = true;
             await("several rounds of an election").atMost(LIMIT).until(() -> messages.get() >= 8);
@@ -55,7 +52,7 @@ class RaftRegisterIT {
             if (restarts) {
                 stop();
                 disk.free();
-                start(disk.folder());
+                start(disk);
             } else {
                 disk.free();
             }
@@ -70,50 +67,14 @@ class RaftRegisterIT {
         }
     }
 
-    @Test
-    void followersNoticeALeaderThatKeepsRefusingAndAgreeAfterARestart() throws IOException {
-        try {
-            connected = true;
-            refusesProposals = true;
-            start(folder);
-            assertThat(members.values()).noneMatch(RaftRegister::isStuck);
-
-            await().atMost(LIMIT)
-                    .until(() -> members.values().stream()
-                                    .filter(RaftRegisterIT::isStuckAfterProposal)
-                                    .count()
-                            == 2);
-            for (RaftRegister member : members.values()) {
-                assertThat(member.describe()).contains("leader=", "applied");
-            }
-
-            stop();
-            refusesProposals = false;
-            start(folder);
-            await().atMost(LIMIT)
-                    .ignoreExceptionsInstanceOf(IOException.class)
-                    .until(() -> member("first").propose(ROSTER).equals(ROSTER));
-        } finally {
-            stop();
-        }
-    }
-
-    private static boolean isStuckAfterProposal(RaftRegister member) {
-        var _ = catchIOException(() -> member.propose(ROSTER));
-        return member.isStuck();
-    }
-
-    private void start(Path disk) throws IOException {
+    private void start(LoopDisk disk) throws IOException {
         RaftNetwork network = (recipient, kind, message) -> {
             RaftRegister member = member(recipient);
-            if (refusesProposals && kind == RaftNetwork.Kind.PROPOSAL_FOR_LEADER) {
-                throw new IOException("the leader is not ready");
-            }
             messages.incrementAndGet();
             return member.receive(kind, message);
         };
         for (String id : IDS) {
-            Path parent = id.equals("first") ? folder : disk;
+            Path parent = id.equals("first") ? folder : disk.folder();
             members.put(id, new RaftRegister(id, ROSTER, parent.resolve(id), network, _ -> {}));
         }
     }

@@ -10,14 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /** Runs Raft while this node is one of several members, so that other nodes do not pay for it. Thread-safe. */
 final class MemberVoter implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberVoter.class);
-
     /** Ratis stops on a member that it has removed, a moment before the roster says so. */
     private static final Duration REMOVAL_TIME = Duration.ofSeconds(10);
 
@@ -43,7 +39,6 @@ final class MemberVoter implements Closeable {
         if (!warm && mayVoteSoon) {
             warmUp(id, roster);
         }
-        closeIfStuck(failover);
         RaftRegister running = register;
         if (!roster.hasFailover() || !roster.isMember(id) || (running != null && running.isAlive())) {
             aliveNanos = System.nanoTime();
@@ -61,18 +56,6 @@ final class MemberVoter implements Closeable {
             onChange.run();
         });
         failover.setRaftFailure("");
-    }
-
-    /** A restart is safe, because votes and entries are durable. Either side may be at fault, so both restart. */
-    private void closeIfStuck(Failover failover) throws IOException {
-        RaftRegister running = register;
-        if (running != null
-                && running.isAlive()
-                && running.isStuck()
-                && failover.route().isEmpty()) {
-            LOG.warn("Restarting Raft, because its leader does not complete the election: {}", running.describe());
-            close();
-        }
     }
 
     static void requireCurrentLog(Failover failover) throws IOException {
