@@ -120,6 +120,7 @@ public final class Failover {
     private Map<String, MemberMachine> machines = Map.of();
     private String serverFailure = "";
     private String raftFailure = "";
+    private boolean lacksRaftLog;
     private boolean full;
     private boolean starting;
     private boolean stopping;
@@ -297,6 +298,11 @@ public final class Failover {
         raftFailure = failure;
     }
 
+    /** Unlike a failure of Raft, this needs no new id: it ends when the leader reaches this member. */
+    public synchronized void setLacksRaftLog(boolean lacks) {
+        lacksRaftLog = lacks;
+    }
+
     /** A primary whose disk is nearly full refuses additions, so it hands over if the other members have room. */
     public synchronized void setFull(boolean nowFull) {
         full = nowFull;
@@ -351,7 +357,8 @@ public final class Failover {
         return Stream.of(
                         recovers ? "" : serverFailure,
                         raftFailure,
-                        full ? "the disk of its data folder is nearly full" : "")
+                        full ? "the disk of its data folder is nearly full" : "",
+                        lacksRaftLog ? "it cannot vote yet, because the other members have not reached it" : "")
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -16,9 +16,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -65,6 +68,7 @@ public final class RaftRegister implements Closeable {
     private final RaftServer server;
     private final ClientId client = ClientId.randomId();
     private final AtomicInteger attempts = new AtomicInteger();
+    private final Lock appending = new ReentrantLock();
 
     // An entry that was not durable yet, and when that was first seen. Guarded by this.
     private long awaitedIndex = RaftLog.INVALID_LOG_INDEX;
@@ -153,7 +157,8 @@ public final class RaftRegister implements Closeable {
     private synchronized boolean logHangs() throws IOException {
         RaftLog log = server.getDivision(group).getRaftLog();
         long now = System.nanoTime();
-        if (log.getFlushIndex() >= awaitedIndex) {
+        boolean wasTruncated = awaitedIndex >= log.getNextIndex();
+        if (wasTruncated || log.getFlushIndex() >= awaitedIndex) {
             awaitedIndex = log.getNextIndex() - 1;
             awaitedSinceNanos = now;
         }
@@ -167,6 +172,11 @@ public final class RaftRegister implements Closeable {
         } catch (IOException _) {
             return false;
         }
+    }
+
+    /** Ratis ignores the vote of a member with an empty log, because that member might have lost its disk. */
+    public boolean hasEmptyLog() throws IOException {
+        return server.getDivision(group).getRaftLog().getLastEntryTermIndex() == null;
     }
 
     /** Returns the newest roster that the leader knows afterwards. After a failure, the proposal may still win. */
@@ -187,7 +197,7 @@ public final class RaftRegister implements Closeable {
             case REQUEST_VOTE ->
                 server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
             case APPEND_ENTRIES ->
-                server.appendEntries(limitCommit(AppendEntriesRequestProto.parseFrom(message)))
+                append(postponeCommit(AppendEntriesRequestProto.parseFrom(message)))
                         .toByteArray();
             case INSTALL_SNAPSHOT ->
                 server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message))
@@ -201,17 +211,29 @@ public final class RaftRegister implements Closeable {
     }
 
     /**
-     * A follower may commit only entries that it has compared with those of the leader. At the beginning of the log,
-     * Ratis 3.3.0 commits one more. If that entry is from a deposed leader, the follower then refuses all others.
+     * In two cases Ratis 3.3.0 commits too early, and the follower then refuses entries for good. At the beginning of
+     * the log it commits an entry that it has not compared, which may be from a deposed leader. And a new member
+     * refuses to confirm committed entries again if its first answer was lost. A later request commits them.
      */
-    private static AppendEntriesRequestProto limitCommit(AppendEntriesRequestProto request) {
-        if (request.hasPreviousLog()) {
-            return request;
+    private static AppendEntriesRequestProto postponeCommit(AppendEntriesRequestProto request) {
+        return request.hasPreviousLog() && !request.getInitializing()
+                ? request
+                : request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
+    }
+
+    /** While Ratis 3.3.0 writes entries, it confirms any others that begin at the same index without storing them. */
+    private AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {
+        if (request.getEntriesCount() == 0) {
+            return server.appendEntries(request);
         }
-        long lastCompared = request.getEntriesCount() - 1L;
-        return request.toBuilder()
-                .setLeaderCommit(Math.min(request.getLeaderCommit(), lastCompared))
-                .build();
+        if (!appending.tryLock()) {
+            throw new IOException("this member is still writing earlier entries");
+        }
+        try {
+            return server.appendEntries(request);
+        } finally {
+            appending.unlock();
+        }
     }
 
     private byte[] passToLeader(byte[] proposal) throws IOException {

@@ -40,6 +40,10 @@ final class MemberVoter implements Closeable {
             warmUp(id, roster);
         }
         RaftRegister running = register;
+        // The first election fills the logs of the founders. Later members get theirs before they become voters.
+        boolean needsLog =
+                roster.primary().isPresent() && roster.generation().founders().contains(id);
+        failover.setLacksRaftLog(needsLog && running != null && running.isAlive() && running.hasEmptyLog());
         if (!roster.hasFailover() || !roster.isMember(id) || (running != null && running.isAlive())) {
             aliveNanos = System.nanoTime();
             return;

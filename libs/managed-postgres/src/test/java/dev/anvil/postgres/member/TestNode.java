@@ -1,6 +1,7 @@
 package dev.anvil.postgres.member;
 
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.failover.v1.RaftRequest;
 import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.NodeId;
@@ -27,7 +28,11 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Tool;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -48,6 +53,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.util.FileSystemUtils;
@@ -63,6 +69,7 @@ final class TestNode implements AutoCloseable {
     volatile FailoverGrpcService service = new FailoverGrpcService();
     volatile boolean startsServices = true;
     volatile NodeState state = NodeState.UP;
+    volatile Predicate<RaftRequest> refuses = _ -> false;
 
     private final List<TestNode> cluster;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -83,6 +90,7 @@ final class TestNode implements AutoCloseable {
         service = new FailoverGrpcService();
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
                 .addService(service)
+                .intercept(this::filter)
                 .intercept(new CredentialServerInterceptor(PROOF, ClientFacingGrpcServices.NONE))
                 .permitKeepAliveWithoutCalls(true)
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
@@ -99,6 +107,19 @@ final class TestNode implements AutoCloseable {
             startServices();
         }
         return this;
+    }
+
+    private <Q, A> ServerCall.Listener<Q> filter(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+            @Override
+            public void onMessage(Q message) {
+                // gRPC fails a call that ends without its request.
+                if (!(message instanceof RaftRequest request && refuses.test(request))) {
+                    super.onMessage(message);
+                }
+            }
+        };
     }
 
     void startServices() {
