@@ -7,6 +7,8 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +21,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -44,8 +46,10 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +72,7 @@ public final class RaftRegister implements Closeable {
     private final RaftServer server;
     private final ClientId client = ClientId.randomId();
     private final AtomicInteger attempts = new AtomicInteger();
-    private final Lock appending = new ReentrantLock();
+    private final Lock answering = new ReentrantLock();
 
     // An entry that was not durable yet, and when that was first seen. Guarded by this.
     private long awaitedIndex = RaftLog.INVALID_LOG_INDEX;
@@ -86,6 +90,7 @@ public final class RaftRegister implements Closeable {
         this.register = new Register(accepted);
         this.group = RaftGroupId.valueOf(new UUID(0, roster.generation().number()));
         List<String> founders = roster.generation().founders();
+        syncLog(folder);
         this.server = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(self))
                 // A later member waits until the leader adds it.
@@ -100,6 +105,23 @@ public final class RaftRegister implements Closeable {
         } catch (IOException | RuntimeException e) {
             server.close();
             throw e;
+        }
+    }
+
+    /** Ratis takes what it finds for durable, but a killed process may have left it in the page cache. */
+    private static void syncLog(Path folder) throws IOException {
+        try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder) : Stream.empty()) {
+            for (Path file : files.toList()) {
+                if (file.toFile().getName().startsWith("log_inprogress_")) {
+                    sync(file);
+                }
+            }
+        }
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
         }
     }
 
@@ -194,11 +216,9 @@ public final class RaftRegister implements Closeable {
     public byte[] receive(Kind kind, byte[] message) throws IOException {
         requireSpace();
         return switch (kind) {
-            case REQUEST_VOTE ->
-                server.requestVote(RequestVoteRequestProto.parseFrom(message)).toByteArray();
+            case REQUEST_VOTE -> oneAtATime(() -> vote(RequestVoteRequestProto.parseFrom(message)));
             case APPEND_ENTRIES ->
-                append(postponeCommit(AppendEntriesRequestProto.parseFrom(message)))
-                        .toByteArray();
+                oneAtATime(() -> server.appendEntries(postponeCommit(AppendEntriesRequestProto.parseFrom(message))));
             case INSTALL_SNAPSHOT ->
                 server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message))
                         .toByteArray();
@@ -210,10 +230,23 @@ public final class RaftRegister implements Closeable {
         };
     }
 
+    /** Ratis stores its vote by renaming a file, which a power failure undoes unless the folder is synced. */
+    private MessageLite vote(RequestVoteRequestProto request) throws IOException {
+        MessageLite reply = server.requestVote(request);
+        if (!request.getPreVote()) {
+            sync(server.getDivision(group)
+                    .getRaftStorage()
+                    .getStorageDir()
+                    .getCurrentDir()
+                    .toPath());
+        }
+        return reply;
+    }
+
     /**
      * In two cases Ratis 3.3.0 commits too early, and the follower then refuses entries for good. At the beginning of
      * the log it commits an entry that it has not compared, which may be from a deposed leader. And a new member
-     * refuses to confirm committed entries again if its first answer was lost. A later request commits them.
+     * refuses to confirm committed entries again if its first answer was lost. Committing later is always safe.
      */
     private static AppendEntriesRequestProto postponeCommit(AppendEntriesRequestProto request) {
         return request.hasPreviousLog() && !request.getInitializing()
@@ -221,18 +254,23 @@ public final class RaftRegister implements Closeable {
                 : request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
     }
 
-    /** While Ratis 3.3.0 writes entries, it confirms any others that begin at the same index without storing them. */
-    private AppendEntriesReplyProto append(AppendEntriesRequestProto request) throws IOException {
-        if (request.getEntriesCount() == 0) {
-            return server.appendEntries(request);
-        }
-        if (!appending.tryLock()) {
-            throw new IOException("this member is still writing earlier entries");
+    /**
+     * Ratis 3.3.0 checks entries under its lock, but stores them later. In between it would vote for a candidate that
+     * lacks them, commit those that they replace, or confirm others with the same first index without storing them.
+     */
+    private byte[] oneAtATime(CheckedSupplier<MessageLite, IOException> call) throws IOException {
+        try {
+            if (!answering.tryLock(1, TimeUnit.SECONDS)) {
+                throw new IOException("this member is still busy with an earlier call");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
         }
         try {
-            return server.appendEntries(request);
+            return call.get().toByteArray();
         } finally {
-            appending.unlock();
+            answering.unlock();
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
@@ -27,8 +28,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +43,7 @@ class LostRaftMessagesIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final List<String> IDS = List.of("first", "second", "third");
 
-    /** A lost call takes this long to fail. Ratis then tries again with a heartbeat, and not with entries. */
+    /** A lost call takes this long to fail. After a lost heartbeat, Ratis then sends another one, and no entries. */
     private static final Duration CALL_TIMEOUT = Duration.ofMillis(400);
 
     private final Map<String, RaftRegister> members = new ConcurrentHashMap<>();
@@ -142,11 +147,7 @@ class LostRaftMessagesIT {
             for (int index = 1; index < 400; index += 2) {
                 int first = index;
                 Future<?> late = network.submit(() -> catchIOException(() -> append(first, 1)));
-                await().pollDelay(Duration.ZERO)
-                        .pollInterval(Duration.ofMillis(1))
-                        .atMost(LIMIT)
-                        .ignoreExceptionsInstanceOf(IOException.class)
-                        .until(() -> append(first, 2));
+                assertThat(repeat(() -> append(first, 2))).isTrue();
                 late.get();
 
                 assertThat(append(first + 2, 0)).as("has entry %d", first + 1).isTrue();
@@ -154,21 +155,63 @@ class LostRaftMessagesIT {
         }
     }
 
-    /** Plays the leader of the first member, and returns whether that member confirms. */
-    private boolean append(int firstIndex, int count) throws IOException {
-        AppendEntriesRequestProto.Builder request =
-                AppendEntriesRequestProto.newBuilder().setLeaderTerm(1).setLeaderCommit(-1);
-        request.getServerRequestBuilder()
-                .setRequestorId(RaftPeerId.valueOf("second").toByteString())
+    @Test
+    void aFollowerNeverConfirmsAnEntryAndVotesForACandidateWithoutIt() throws Exception {
+        start("first");
+        assertThat(append(0, 1)).isTrue();
+        try (ExecutorService network = Executors.newFixedThreadPool(2)) {
+            for (long term = 2; term < 200; term += 2) {
+                long ofLeader = term;
+                Future<Boolean> confirms = network.submit(() -> repeat(() -> append(ofLeader, 1, 1)));
+                Future<Boolean> votes = network.submit(() -> repeat(() -> votesAgainst(ofLeader)));
+
+                assertThat(List.of(confirms.get(), votes.get())).contains(false);
+            }
+        }
+    }
+
+    private static boolean repeat(Callable<Boolean> call) {
+        return await().pollDelay(Duration.ZERO)
+                .atMost(LIMIT)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(call, _ -> true);
+    }
+
+    /** Plays a candidate that has no entry of this term. */
+    private boolean votesAgainst(long term) throws IOException {
+        RequestVoteRequestProto.Builder request = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(from("third"))
+                .setCandidateTerm(term + 1);
+        request.getCandidateLastEntryBuilder().setTerm(term - 1).setIndex(1);
+        byte[] answer =
+                member("first").receive(Kind.REQUEST_VOTE, request.build().toByteArray());
+        return RequestVoteReplyProto.parseFrom(answer).getServerReply().getSuccess();
+    }
+
+    private static RaftRpcRequestProto from(String sender) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(RaftPeerId.valueOf(sender).toByteString())
                 .setReplyId(RaftPeerId.valueOf("first").toByteString())
-                .getRaftGroupIdBuilder()
-                .setId(RaftGroupId.valueOf(new UUID(0, 1)).toByteString());
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.valueOf(new UUID(0, 1))))
+                .build();
+    }
+
+    private boolean append(int firstIndex, int count) throws IOException {
+        return append(1, firstIndex, count);
+    }
+
+    /** Plays the leader of the first member, and returns whether that member confirms. */
+    private boolean append(long term, int firstIndex, int count) throws IOException {
+        AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(from("second"))
+                .setLeaderTerm(term)
+                .setLeaderCommit(-1);
         if (firstIndex > 0) {
             request.getPreviousLogBuilder().setTerm(1).setIndex(firstIndex - 1L);
         }
         for (int index = firstIndex; index < firstIndex + count; index++) {
             request.addEntriesBuilder()
-                    .setTerm(1)
+                    .setTerm(term)
                     .setIndex(index)
                     .getMetadataEntryBuilder()
                     .setCommitIndex(0);
