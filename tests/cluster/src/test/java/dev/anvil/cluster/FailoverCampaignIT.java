@@ -470,6 +470,9 @@ class FailoverCampaignIT {
             cluster.awaitHealthy();
             Duration healing = Duration.ofNanos(System.nanoTime() - ended);
             boolean copied = !victim.catalogueCreated().equals(created);
+            if (copied && WITHOUT_COPY.contains(fault)) {
+                victim.printLogs();
+            }
             results.add(new Result(
                     fault, pause, others.awaitRounds(ROUNDS_WITHOUT_FAULT), healing, copied, others.errors()));
             System.out.println(results.getLast());

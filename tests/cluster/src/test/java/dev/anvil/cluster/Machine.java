@@ -143,7 +143,7 @@ final class Machine implements AutoCloseable {
     }
 
     /** The logs are not synced, so they would be missing when a later step fails. Ordinary requests are left out. */
-    private void printLogs() {
+    void printLogs() {
         for (String name : List.of("anvil.log", "postgres/postgres.log", "postgres/standbys.log")) {
             Path log = node.data().resolve(name);
             if (Files.exists(log)) {

@@ -196,6 +196,10 @@ public final class ControlSession implements AutoCloseable {
         return position("pg_last_wal_replay_lsn()");
     }
 
+    boolean isCheckpointerIdle() {
+        return isTrue("exists (select from pg_stat_activity where wait_event = 'CheckpointerMain')");
+    }
+
     void beginPromotion() {
         execute("select pg_promote(wait => false)");
     }

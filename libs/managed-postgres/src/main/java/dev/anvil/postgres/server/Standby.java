@@ -126,8 +126,13 @@ public final class Standby {
         await(session::waitsForLog, session, "the replay of the log");
     }
 
-    /** Returns when the server is a primary. */
+    /** Returns when the server, which must have replayed its whole log, is a primary. */
     public void promote(ControlSession session) throws IOException, InterruptedException {
+        // A running restartpoint would delay the first checkpoint. Until that begins, PostgreSQL omits page images
+        // that other standbys need in order to restart from a later checkpoint of the former primary (ADR 75).
+        if (!session.isCheckpointerIdle()) {
+            session.checkpoint();
+        }
         session.beginPromotion();
         await(session::isPrimary, session, "the promotion");
     }

@@ -240,6 +240,49 @@ class CatalogueNodeIT {
     }
 
     @Test
+    void aStandbyCanRestartAfterAnotherWasPromotedDuringARestartpoint() throws Exception {
+        TestNode former = primary();
+        List<TestNode> standbys = new ArrayList<>(nodes);
+        standbys.remove(former);
+        former.sql("create table dirty as select generate_series(1, 200000)");
+        former.sql("checkpoint");
+        String spreadsWrites = "select pid from pg_stat_activity where wait_event = 'CheckpointWriteDelay'";
+        for (TestNode standby : standbys) {
+            await().atMost(LIMIT)
+                    .until(() -> server(standby).query(spreadsWrites).isPresent());
+        }
+        former.sql("create table emptied as select generate_series(1, 500)");
+        vacuumUntil("relallvisible > 0");
+        former.sql("checkpoint");
+        awaitWrites();
+        former.close();
+        awaitWrites();
+        // A second replay finds the visibility map truncated, and needs an image of its page.
+        primary().sql("delete from emptied");
+        vacuumUntil("relpages = 0");
+        standbys.remove(primary());
+        TestNode standby = standbys.getFirst();
+        Object created = dataCreated(standby);
+        former.start();
+        awaitHealth();
+
+        standby.close();
+        standby.start();
+
+        await().atMost(LIMIT).until(standby.node()::hasCaughtUp);
+        assertThat(standby.postgres().log()).content().doesNotContain("PANIC");
+        assertThat(dataCreated(standby)).isEqualTo(created);
+    }
+
+    private void vacuumUntil(String condition) {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            primary().sql("vacuum emptied");
+            assertThat(primary().sql("select oid from pg_class where relname = 'emptied' and " + condition))
+                    .isNotEmpty();
+        });
+    }
+
+    @Test
     void theLastStandbyConfirmsCommitsAlthoughItCannotCreateASlot() throws Exception {
         int primary = nodes.indexOf(primary());
         TestNode away = nodes.get((primary + 1) % Roster.SIZE);
