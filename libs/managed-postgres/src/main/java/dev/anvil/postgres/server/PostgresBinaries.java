@@ -25,7 +25,7 @@ import org.tukaani.xz.XZInputStream;
  */
 public final class PostgresBinaries {
     public static final String MAJOR = "18";
-    private static final String VERSION = "18.6.0";
+    private static final String VERSION = "18.7.0";
     private static final String FOLDER_PROPERTY = "anvil.postgresql";
     private static final int EXECUTABLE = 0100;
     private static final int BUFFER_BYTES = 1 << 16;
