@@ -2,6 +2,7 @@ package dev.anvil.postgres.server;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -196,8 +197,11 @@ public final class ControlSession implements AutoCloseable {
         return position("pg_last_wal_replay_lsn()");
     }
 
-    boolean isCheckpointerIdle() {
-        return isTrue("exists (select from pg_stat_activity where wait_event = 'CheckpointerMain')");
+    /** Does nothing unless one is running. After a timeout, the server continues it at full speed. */
+    void completeRestartpoint(Duration limit) {
+        if (isTrue("not exists (select from pg_stat_activity where wait_event = 'CheckpointerMain')")) {
+            jdbc.sql("checkpoint").withQueryTimeout((int) limit.toSeconds()).update();
+        }
     }
 
     void beginPromotion() {

@@ -2,6 +2,7 @@
 package dev.anvil.postgres.server;
 
 import dev.anvil.model.DurableFile;
+import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -22,6 +26,11 @@ import org.springframework.util.FileSystemUtils;
  * </pre>
  */
 public final class Standby {
+    private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
+
+    /** Clients wait meanwhile, and a slow disk could need minutes. */
+    private static final Duration RESTARTPOINT_TIMEOUT = Duration.ofSeconds(5);
+
     /** A replay has no deadline while it advances, and is given up when it has stood still for this long. */
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
 
@@ -128,10 +137,15 @@ public final class Standby {
 
     /** Returns when the server, which must have replayed its whole log, is a primary. */
     public void promote(ControlSession session) throws IOException, InterruptedException {
-        // A running restartpoint would delay the first checkpoint. Until that begins, PostgreSQL omits page images
-        // that other standbys need in order to restart from a later checkpoint of the former primary (ADR 75).
-        if (!session.isCheckpointerIdle()) {
-            session.checkpoint();
+        try {
+            // A running restartpoint would delay the first checkpoint. Until that begins, PostgreSQL omits page images
+            // that other standbys need in order to restart from a later checkpoint of the former primary (ADR 75).
+            session.completeRestartpoint(RESTARTPOINT_TIMEOUT);
+        } catch (DataAccessException e) {
+            LOG.warn(
+                    "PostgreSQL is promoted before it has written its buffers, so a standby that restarts in the next"
+                            + " minutes may need a new copy: {}",
+                    FailureMessage.of(e));
         }
         session.beginPromotion();
         await(session::isPrimary, session, "the promotion");

@@ -244,17 +244,12 @@ class CatalogueNodeIT {
         TestNode former = primary();
         List<TestNode> standbys = new ArrayList<>(nodes);
         standbys.remove(former);
-        former.sql("create table dirty as select generate_series(1, 200000)");
-        former.sql("checkpoint");
-        String spreadsWrites = "select pid from pg_stat_activity where wait_event = 'CheckpointWriteDelay'";
-        for (TestNode standby : standbys) {
-            await().atMost(LIMIT)
-                    .until(() -> server(standby).query(spreadsWrites).isPresent());
-        }
+        beginRestartpoints(standbys);
         former.sql("create table emptied as select generate_series(1, 500)");
         vacuumUntil("relallvisible > 0");
         former.sql("checkpoint");
         awaitWrites();
+        var _ = awaitBusyCheckpointers(standbys);
         former.close();
         awaitWrites();
         // A second replay finds the visibility map truncated, and needs an image of its page.
@@ -272,6 +267,48 @@ class CatalogueNodeIT {
         await().atMost(LIMIT).until(standby.node()::hasCaughtUp);
         assertThat(standby.postgres().log()).content().doesNotContain("PANIC");
         assertThat(dataCreated(standby)).isEqualTo(created);
+    }
+
+    @Test
+    void aSlowRestartpointDoesNotPreventAFailover() throws Exception {
+        TestNode former = primary();
+        List<TestNode> standbys = new ArrayList<>(nodes);
+        standbys.remove(former);
+        beginRestartpoints(standbys);
+        List<String> checkpointers = awaitBusyCheckpointers(standbys);
+        try {
+            signal("STOP", checkpointers);
+            former.close();
+
+            awaitWrites();
+
+            assertThat(primary().postgres().log()).content().contains("canceling statement");
+            assertThat(awaitBusyCheckpointers(standbys)).isEqualTo(checkpointers);
+        } finally {
+            signal("CONT", checkpointers);
+        }
+        former.start();
+    }
+
+    private static void signal(String name, List<String> processes) throws IOException, InterruptedException {
+        String command = "kill -" + name + " " + String.join(" ", processes);
+        assertThat(new ProcessBuilder("sh", "-c", command).start().waitFor()).isZero();
+    }
+
+    private void beginRestartpoints(List<TestNode> standbys) throws SQLException {
+        primary().sql("create table dirty as select generate_series(1, 200000)");
+        primary().sql("checkpoint");
+        var _ = awaitBusyCheckpointers(standbys);
+    }
+
+    /** Returns the ids of their processes. */
+    private List<String> awaitBusyCheckpointers(List<TestNode> standbys) {
+        String busy = "select pid from pg_stat_activity where wait_event = 'CheckpointWriteDelay'";
+        return standbys.stream()
+                .map(standby ->
+                        await().atMost(LIMIT).until(() -> server(standby).query(busy), Optional::isPresent))
+                .map(Optional::orElseThrow)
+                .toList();
     }
 
     private void vacuumUntil(String condition) {
