@@ -143,8 +143,9 @@ public final class Standby {
             session.completeRestartpoint(RESTARTPOINT_TIMEOUT);
         } catch (DataAccessException e) {
             LOG.warn(
-                    "PostgreSQL is promoted before it has written its buffers, so a standby that restarts in the next"
-                            + " minutes may need a new copy: {}",
+                    "PostgreSQL is promoted before it has written its buffers. A standby may need a new copy if you"
+                            + " restart it before the next 'checkpoint complete' in {}: {}",
+                    tools.folder().log(),
                     FailureMessage.of(e));
         }
         session.beginPromotion();

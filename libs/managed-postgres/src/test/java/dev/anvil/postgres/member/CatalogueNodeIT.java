@@ -16,6 +16,7 @@ import dev.anvil.postgres.server.BaseBackup;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresTools;
+import dev.anvil.postgres.server.Standby;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.testkit.Level;
@@ -276,15 +277,20 @@ class CatalogueNodeIT {
         standbys.remove(former);
         beginRestartpoints(standbys);
         List<String> checkpointers = awaitBusyCheckpointers(standbys);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger logger = (Logger) LoggerFactory.getLogger(Standby.class);
+        log.start();
+        logger.addAppender(log);
         try {
             signal("STOP", checkpointers);
             former.close();
 
             awaitWrites();
 
-            assertThat(primary().postgres().log()).content().contains("canceling statement");
+            assertThat(log.list).anyMatch(event -> event.getMessage().contains("may need a new copy"));
             assertThat(awaitBusyCheckpointers(standbys)).isEqualTo(checkpointers);
         } finally {
+            logger.detachAppender(log);
             signal("CONT", checkpointers);
         }
         former.start();
