@@ -516,7 +516,7 @@ final class RedundancyAssessment {
             return "The primary of the catalogue, " + server.host() + ", is still starting";
         }
         return "The catalogue survives no further failure without "
-                + server.unreadyMembers().stream().map(Standby::name).collect(Collectors.joining(" and "));
+                + server.unreadyMembers().stream().map(Standby::name).distinct().collect(Collectors.joining(" and "));
     }
 
     private static String copiesOf(CatalogueServer server) {

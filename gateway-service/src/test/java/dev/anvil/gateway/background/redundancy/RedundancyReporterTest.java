@@ -257,6 +257,17 @@ class RedundancyReporterTest {
     }
 
     @Test
+    void aNodeThatReplacesItsOwnMemberIsNamedOnce() {
+        useThreeNodes();
+        useMembers(
+                1,
+                voter(1),
+                member(3, Standby.State.FAILED, Standby.Role.LEAVING, "it does not answer"),
+                member(3, Standby.State.BEHIND, Standby.Role.VOTER, ""));
+        assertThat(reporter.report().text()).endsWith("The catalogue survives no further failure without node3.");
+    }
+
+    @Test
     void membersSurviveAZoneOnlyIfEachIsKnownToHaveItsOwn() {
         view = view(4, 3, false, 0);
         blobs = counted(1, group(new Tolerance(4, 1, 1), Condition.COMPLETE, new BlobCount(1, 1)));
