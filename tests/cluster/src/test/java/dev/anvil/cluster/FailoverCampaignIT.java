@@ -56,7 +56,7 @@ class FailoverCampaignIT {
 
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
-    /** The aim is 2 s. Three nodes and their clients miss it on two shared cores (availability.md). */
+    /** The aim is 2 s. Three nodes and their clients miss it on two shared cores (performance.md). */
     private static final Duration MAX_PLANNED_PAUSE =
             Duration.ofSeconds(Runtime.getRuntime().availableProcessors() < 4 ? 4 : 2);
 
@@ -485,7 +485,7 @@ class FailoverCampaignIT {
         }
     }
 
-    /** The table is meant for docs/operations/availability.md. */
+    /** The table is meant for docs/performance.md. */
     private void printTable() {
         System.out.println(
                 "| fault | times | median pause | longest pause | longest at the return | errors in the SDK |"
