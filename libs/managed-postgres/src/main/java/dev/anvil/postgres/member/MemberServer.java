@@ -43,7 +43,7 @@ final class MemberServer {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+    static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
     static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
     private static final long HEADROOM_BYTES = 128L << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
@@ -330,8 +330,8 @@ final class MemberServer {
         session().beginSegment();
         long end = session().flushed();
         long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
-        // The successor would otherwise replay its backlog during the pause.
-        while (session().standbys().values().stream().anyMatch(standby -> standby.replayed() < end)
+        // The standbys would otherwise receive and replay their backlog during the pause.
+        while (!session().standbys().values().stream().allMatch(standby -> standby.hasReached(end))
                 && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_INTERVAL);
         }

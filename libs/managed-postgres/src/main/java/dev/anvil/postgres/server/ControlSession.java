@@ -13,9 +13,15 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 /** The statements that control a primary or a standby. None of them commits a change, so none waits for a standby. */
 public final class ControlSession implements AutoCloseable {
     /** The positions in the log that a connected standby has reported; zero before its first report. */
-    public record Progress(long flushed, long replayed, boolean streaming, boolean inQuorum) {}
+    public record Progress(long flushed, long replayed, boolean streaming, boolean inQuorum) {
+        /** The replay of a switch to the next segment skips the padding, which the standby may still be receiving. */
+        public boolean hasReached(long position) {
+            return Math.min(flushed, replayed) >= position;
+        }
+    }
 
     static final int SEGMENT_BYTES = 16 << 20;
+    private static final int NEARLY_EMPTY_BYTES = 1 << 20;
 
     private final Connection connection;
     private final JdbcClient jdbc;
@@ -177,8 +183,11 @@ public final class ControlSession implements AutoCloseable {
         execute("select pg_logical_emit_message(false, 'anvil', ''::text, flush => true)");
     }
 
+    /** Keeps a segment that is nearly empty, because commits wait until the standbys have received its padding. */
     public void beginSegment() {
-        execute("select pg_switch_wal()");
+        if (flushed() % SEGMENT_BYTES > NEARLY_EMPTY_BYTES) {
+            execute("select pg_switch_wal()");
+        }
     }
 
     /** Returns whether the standby has replayed the log that it had at its start, and has no connection for more. */

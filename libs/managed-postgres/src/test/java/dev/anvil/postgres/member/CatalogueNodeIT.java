@@ -38,6 +38,8 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,6 +176,64 @@ class CatalogueNodeIT {
 
         PostgresTools.kill(primary().postgres().process().orElseThrow());
         awaitWrites();
+    }
+
+    @Test
+    void aHandoverWaitsForStandbysThatHaveReplayedASegmentButLackItsPadding() throws Exception {
+        TestNode former = primary();
+        String filled = fillNewSegment(former, 2 << 20);
+        long shutdowns = shutdowns(former);
+        former.sendsSlowly = true;
+        long began = System.nanoTime();
+
+        Future<?> handover = ForkJoinPool.commonPool().submit(() -> {
+            former.node().handOver();
+            return null;
+        });
+
+        await().atMost(LIMIT).until(() -> shutdowns(former) > shutdowns);
+        Duration served = Duration.ofNanos(System.nanoTime() - began);
+        former.sendsSlowly = false;
+        handover.get();
+        former.close();
+        former.start();
+        assertThat(served).isGreaterThan(MemberServer.HANDOVER_TIMEOUT);
+        assertThat(currentSegment()).isGreaterThan(filled);
+    }
+
+    @Test
+    void aHandoverSendsNoPaddingForANearlyEmptySegment() throws Exception {
+        TestNode former = primary();
+        String filled = fillNewSegment(former, 0);
+
+        former.node().handOver();
+
+        former.close();
+        former.start();
+        assertThat(currentSegment()).isEqualTo(filled);
+    }
+
+    /** Returns the name of the segment when both standbys have its content. */
+    private String fillNewSegment(TestNode primary, int bytes) throws IOException, SQLException {
+        LocalServer server = server(primary);
+        var _ = server.query("select pg_switch_wal()");
+        var _ = server.query("select pg_logical_emit_message(true, 'test', repeat('x', %d))".formatted(bytes));
+        awaitHealth();
+        return currentSegment();
+    }
+
+    private static long shutdowns(TestNode node) throws IOException {
+        return Files.readAllLines(node.postgres().log()).stream()
+                .filter(line -> line.contains("received fast shutdown request"))
+                .count();
+    }
+
+    /** Leaves out the timeline. */
+    private String currentSegment() throws SQLException {
+        awaitWrites();
+        return primary()
+                .sql("select substr(pg_walfile_name(pg_current_wal_lsn()), 9)")
+                .getFirst();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.anvil.postgres.member;
 
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.v1.RaftRequest;
+import dev.anvil.failover.v1.TunnelMessage;
 import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.NodeId;
@@ -28,6 +29,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Tool;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -53,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -70,6 +73,9 @@ final class TestNode implements AutoCloseable {
     volatile boolean startsServices = true;
     volatile NodeState state = NodeState.UP;
     volatile Predicate<RaftRequest> refuses = _ -> false;
+
+    /** Limits each connection from the PostgreSQL of this node to about a megabyte per second. */
+    volatile boolean sendsSlowly;
 
     private final List<TestNode> cluster;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -111,7 +117,16 @@ final class TestNode implements AutoCloseable {
 
     private <Q, A> ServerCall.Listener<Q> filter(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+        ServerCall<Q, A> throttled = new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendMessage(A message) {
+                if (sendsSlowly && message instanceof TunnelMessage tunnel) {
+                    LockSupport.parkNanos(1_000L * tunnel.getData().size());
+                }
+                super.sendMessage(message);
+            }
+        };
+        return new SimpleForwardingServerCallListener<>(next.startCall(throttled, headers)) {
             @Override
             public void onMessage(Q message) {
                 // gRPC fails a call that ends without its request.
