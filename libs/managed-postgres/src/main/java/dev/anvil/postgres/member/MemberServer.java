@@ -43,7 +43,7 @@ final class MemberServer {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
-    static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+    static final Duration MAX_WAIT_FOR_STANDBYS = Duration.ofSeconds(3);
     static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
     private static final long HEADROOM_BYTES = 128L << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
@@ -327,9 +327,9 @@ final class MemberServer {
         if (postgres != null && !postgres.hasRoomForSegment()) {
             return;
         }
-        session().beginSegment();
+        session().ensureNearlyEmptySegment();
         long end = session().flushed();
-        long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + MAX_WAIT_FOR_STANDBYS.toNanos();
         // The standbys would otherwise receive and replay their backlog during the pause.
         while (!session().standbys().values().stream().allMatch(standby -> standby.hasReached(end))
                 && System.nanoTime() - deadline < 0) {
@@ -341,7 +341,7 @@ final class MemberServer {
     }
 
     void stopPrimary() throws IOException, InterruptedException {
-        stop(HANDOVER_TIMEOUT);
+        stop(MAX_WAIT_FOR_STANDBYS);
     }
 
     /** The other members have everything that this one had. */

@@ -183,8 +183,8 @@ public final class ControlSession implements AutoCloseable {
         execute("select pg_logical_emit_message(false, 'anvil', ''::text, flush => true)");
     }
 
-    /** Keeps a segment that is nearly empty, because commits wait until the standbys have received its padding. */
-    public void beginSegment() {
+    /** Begins a new segment only if necessary, because commits wait until the standbys have the old one's padding. */
+    public void ensureNearlyEmptySegment() {
         if (flushed() % SEGMENT_BYTES > NEARLY_EMPTY_BYTES) {
             execute("select pg_switch_wal()");
         }
@@ -197,7 +197,7 @@ public final class ControlSession implements AutoCloseable {
                         where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval')""");
     }
 
-    /** The standby may have confirmed more than it has replayed. */
+    /** The standby may have confirmed more than it has replayed. Its replay is ahead while it receives padding. */
     public long received() {
         return position("greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())");
     }

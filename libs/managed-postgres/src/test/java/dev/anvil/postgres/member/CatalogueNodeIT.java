@@ -197,7 +197,7 @@ class CatalogueNodeIT {
         handover.get();
         former.close();
         former.start();
-        assertThat(served).isGreaterThan(MemberServer.HANDOVER_TIMEOUT);
+        assertThat(served).isGreaterThan(MemberServer.MAX_WAIT_FOR_STANDBYS);
         assertThat(currentSegment()).isGreaterThan(filled);
     }
 
