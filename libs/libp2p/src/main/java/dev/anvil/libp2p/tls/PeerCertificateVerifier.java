@@ -2,18 +2,21 @@ package dev.anvil.libp2p.tls;
 
 import dev.anvil.libp2p.hostkey.PeerId;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
+import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
 import java.util.Date;
-import java.util.HashSet;
 import java.util.Set;
+import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.cert.CertException;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.util.Properties;
 
 /**
@@ -28,29 +31,43 @@ public final class PeerCertificateVerifier {
     private PeerCertificateVerifier() {}
 
     /** Verifies the certificate chain and returns the peer id that it proves. */
-    public static PeerId verify(Certificate[] chain, Instant now) throws CertificateException {
-        if (chain.length != 1) {
-            throw new CertificateException("A chain of " + chain.length + " certificates; libp2p allows only one");
-        }
+    static PeerId verify(Certificate[] chain, Instant now) throws CertificateException {
         try {
-            return verify(parse(chain[0].getEncoded()), now);
-        } catch (IOException | RuntimeException | CertException | OperatorCreationException e) {
+            X509CertificateHolder certificate = parse(chain);
+            PeerId peer = verifyExceptSelfSignature(certificate, now);
+            if (!hasValidSelfSignature(certificate)) {
+                throw new CertificateException("Not signed by its own key with the algorithm that it names");
+            }
+            return peer;
+        } catch (IOException | RuntimeException e) {
             throw new CertificateException("Not a certificate of libp2p", e);
         }
     }
 
+    /**
+     * Returns the peer of a TLS session whose first handshake has {@linkplain #verify verified} the chain. The session
+     * may have been resumed since, so all checks are repeated, except the costly one of the self-signature.
+     */
+    public static PeerId verifyExceptSelfSignature(Certificate[] chain, Instant now)
+            throws CertificateException, IOException {
+        return verifyExceptSelfSignature(parse(chain), now);
+    }
+
     /** Permits the empty issuer by a thread-local property of Bouncy Castle, for this certificate only. */
-    private static X509CertificateHolder parse(byte[] certificate) throws IOException {
+    private static X509CertificateHolder parse(Certificate[] chain) throws CertificateException, IOException {
+        if (chain.length != 1) {
+            throw new CertificateException("A chain of " + chain.length + " certificates; libp2p allows only one");
+        }
         Properties.setThreadOverride(Properties.X509_ALLOW_EMPTY_ISSUER_CERT, true);
         try {
-            return new X509CertificateHolder(certificate);
+            return new X509CertificateHolder(chain[0].getEncoded());
         } finally {
             Properties.removeThreadOverride(Properties.X509_ALLOW_EMPTY_ISSUER_CERT);
         }
     }
 
-    private static PeerId verify(X509CertificateHolder certificate, Instant now)
-            throws CertificateException, CertException, OperatorCreationException, IOException {
+    private static PeerId verifyExceptSelfSignature(X509CertificateHolder certificate, Instant now)
+            throws CertificateException, IOException {
         if (!certificate.isValidOn(Date.from(now))) {
             throw new CertificateException(
                     "Valid from " + certificate.getNotBefore() + " to " + certificate.getNotAfter() + ", and it is "
@@ -61,21 +78,13 @@ public final class PeerCertificateVerifier {
         if (!KEY_TYPES.contains(keyType)) {
             throw new CertificateException("A key of the type " + keyType + "; only ECDSA and Ed25519 are accepted");
         }
-        if (!certificate.isSignatureValid(
-                new JcaContentVerifierProviderBuilder().build(certificate.getSubjectPublicKeyInfo()))) {
-            throw new CertificateException("Not signed by its own key");
-        }
         Extension extension = certificate.getExtension(HostKeyExtension.OID);
         if (extension == null) {
             throw new CertificateException("No host key in the certificate");
         }
-        Set<ASN1ObjectIdentifier> unknown = new HashSet<>();
-        for (Object oid : certificate.getCriticalExtensionOIDs()) {
-            unknown.add((ASN1ObjectIdentifier) oid);
-        }
-        unknown.remove(HostKeyExtension.OID);
-        if (!unknown.isEmpty()) {
-            throw new CertificateException("Unknown critical extensions " + unknown);
+        Set<?> critical = certificate.getCriticalExtensionOIDs();
+        if (!Set.of(HostKeyExtension.OID).containsAll(critical)) {
+            throw new CertificateException("Unknown critical extensions among " + critical);
         }
         HostKeyExtension hostKey =
                 HostKeyExtension.decode(extension.getExtnValue().getOctets());
@@ -83,5 +92,24 @@ public final class PeerCertificateVerifier {
             throw new CertificateException("The host key did not sign this certificate's key");
         }
         return hostKey.hostKey().peerId();
+    }
+
+    /** Uses the JDK directly, because Bouncy Castle's wrapper of it verifies each ECDSA signature twice. */
+    private static boolean hasValidSelfSignature(X509CertificateHolder certificate)
+            throws CertificateException, IOException {
+        TBSCertificate signed = certificate.getTBSCertificate();
+        SubjectPublicKeyInfo key = signed.getSubjectPublicKeyInfo();
+        try {
+            KeyFactory keys =
+                    KeyFactory.getInstance(key.getAlgorithm().getAlgorithm().getId());
+            Signature verifier =
+                    Signature.getInstance(signed.getSignature().getAlgorithm().getId());
+            verifier.initVerify(keys.generatePublic(new X509EncodedKeySpec(key.getEncoded())));
+            verifier.update(signed.getEncoded(ASN1Encoding.DER));
+            return signed.getSignature().equals(certificate.getSignatureAlgorithm())
+                    && verifier.verify(certificate.getSignature());
+        } catch (GeneralSecurityException e) {
+            throw new CertificateException("Cannot verify the signature of the certificate", e);
+        }
     }
 }

@@ -7,13 +7,13 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.quic.QuicChannel;
 import io.netty.handler.codec.quic.QuicConnectionCloseEvent;
 import io.netty.util.AttributeKey;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,10 +75,10 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelActive(ChannelHandlerContext context) throws CertificateException, SSLPeerUnverifiedException {
+    public void channelActive(ChannelHandlerContext context) throws CertificateException, IOException {
         QuicChannel channel = (QuicChannel) context.channel();
-        PeerId peer =
-                PeerCertificateVerifier.verify(channel.sslEngine().getSession().getPeerCertificates(), clock.instant());
+        PeerId peer = PeerCertificateVerifier.verifyExceptSelfSignature(
+                channel.sslEngine().getSession().getPeerCertificates(), clock.instant());
         InetSocketAddress address = (InetSocketAddress) channel.remoteSocketAddress();
         Connection established =
                 new Connection(channel, peer, address, dialed, clock.instant(), limits.negotiationTimeout());

@@ -17,7 +17,10 @@ import java.util.Date;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Properties;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
@@ -44,14 +47,18 @@ final class PeerCertificateVerifierTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ed25519", "ecdsa", "secp256k1", "rust"})
-    void acceptsCertificatesOfTheSpecificationAndOtherImplementations(String kind) throws CertificateException {
-        assertThat(PeerCertificateVerifier.verify(vector(kind), NOW)).hasToString(vectors.getProperty(kind + ".peer"));
+    void acceptsCertificatesOfTheSpecificationAndOtherImplementations(String kind) throws Exception {
+        assertThat(PeerCertificateVerifier.verify(vector(kind), NOW))
+                .hasToString(vectors.getProperty(kind + ".peer"))
+                .isEqualTo(PeerCertificateVerifier.verifyExceptSelfSignature(vector(kind), NOW));
     }
 
     @Test
     void refusesTheForgedCertificateOfTheSpecification() {
         assertThatThrownBy(() -> PeerCertificateVerifier.verify(vector("invalid"), NOW))
                 .isInstanceOf(CertificateException.class)
+                .hasMessageContaining("did not sign");
+        assertThatThrownBy(() -> PeerCertificateVerifier.verifyExceptSelfSignature(vector("invalid"), NOW))
                 .hasMessageContaining("did not sign");
     }
 
@@ -80,6 +87,10 @@ final class PeerCertificateVerifierTest {
                 .hasMessageContaining("clocks");
         assertThatThrownBy(() -> PeerCertificateVerifier.verify(chain, NOW.minus(DAY)))
                 .hasMessageContaining("clocks");
+        assertThatThrownBy(
+                        () -> PeerCertificateVerifier.verifyExceptSelfSignature(chain, NOW.plus(DAY.multipliedBy(2))))
+                .as("a resumed session")
+                .hasMessageContaining("clocks");
     }
 
     @Test
@@ -93,23 +104,48 @@ final class PeerCertificateVerifierTest {
 
     @Test
     void refusesACertificateWithAnRsaKey() throws Exception {
-        KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        X500Name name = new X500Name("CN=libp2p");
-        byte[] der = new JcaX509v3CertificateBuilder(
-                        name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plus(DAY)), name, pair.getPublic())
-                .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()))
-                .getEncoded();
-        assertThatThrownBy(() -> PeerCertificateVerifier.verify(new Certificate[] {new UnparsedCertificate(der)}, NOW))
+        Certificate[] chain = certificate(HostKey.generate(), "RSA", "SHA256withRSA");
+        assertThatThrownBy(() -> PeerCertificateVerifier.verify(chain, NOW))
                 .hasMessageContaining("only ECDSA and Ed25519");
+    }
+
+    @Test
+    void acceptsACertificateWithAnEd25519Key() throws Exception {
+        HostKey key = HostKey.generate();
+        assertThat(PeerCertificateVerifier.verify(certificate(key, "Ed25519", "Ed25519"), NOW))
+                .isEqualTo(key.peerId());
+    }
+
+    @Test
+    void refusesAnUnknownCriticalExtension() throws Exception {
+        Extension unknown = Extension.create(new ASN1ObjectIdentifier("1.2.3"), true, DERNull.INSTANCE);
+        Certificate[] chain = certificate(HostKey.generate(), "EC", "SHA256withECDSA", unknown);
+        assertThatThrownBy(() -> PeerCertificateVerifier.verify(chain, NOW)).hasMessageContaining("Unknown critical");
+    }
+
+    private static Certificate[] certificate(HostKey host, String keyType, String signatureType, Extension... others)
+            throws Exception {
+        KeyPair pair = KeyPairGenerator.getInstance(keyType).generateKeyPair();
+        X500Name name = new X500Name("CN=libp2p");
+        var builder = new JcaX509v3CertificateBuilder(
+                name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plus(DAY)), name, pair.getPublic());
+        HostKeyExtension proof = HostKeyExtension.sign(host, pair.getPublic().getEncoded());
+        builder.addExtension(HostKeyExtension.OID, true, proof.encode());
+        for (Extension other : others) {
+            builder.addExtension(other);
+        }
+        byte[] der = builder.build(new JcaContentSignerBuilder(signatureType).build(pair.getPrivate()))
+                .getEncoded();
+        return new Certificate[] {new UnparsedCertificate(der)};
     }
 
     @Test
     void detectsEveryChangedByte() throws Exception {
         HostKey key = HostKey.generate();
         byte[] der = own(key, NOW)[0].getEncoded();
-        for (int i = 0; i < der.length; i += 7) {
+        for (int i = 0; i < der.length; i++) {
             byte[] broken = der.clone();
-            broken[i] ^= 0x10;
+            broken[i] = (byte) ~broken[i];
             assertThatThrownBy(() ->
                             PeerCertificateVerifier.verify(new Certificate[] {new UnparsedCertificate(broken)}, NOW))
                     .as("byte %d", i)
