@@ -60,7 +60,8 @@ while :; do
     esac
     # A first start that fails is reported to the terminal instead.
     if [ -z "$served" ] || ! is_wanted; then break; fi
-    rm -f "$data/anvil.pid" "$data/anvil.env" "$data/node.env" "$data/services.env"
+    # This fails on a disk that has become read-only, where no start can succeed.
+    rm -f "$data/anvil.pid" "$data/anvil.env" "$data/node.env" "$data/services.env" || break
 
     last=$code
     # Without a pause or a limit: otherwise a client that can cause a crash could stop the instance for good.

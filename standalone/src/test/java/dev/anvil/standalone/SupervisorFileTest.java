@@ -89,6 +89,14 @@ class SupervisorFileTest {
     }
 
     @Test
+    void restartsNothingInAFolderThatCannotBeChanged() throws Exception {
+        // Permissions would not stop root, but rm also fails on a directory.
+        Process supervisor = supervise("echo start >> starts; mkdir anvil.pid || exit 0; exit 3");
+        assertThat(supervisor.waitFor()).isEqualTo(3);
+        assertThat(data.resolve("starts")).hasContent("start\n");
+    }
+
+    @Test
     void passesSignalsToTheInstanceAndWaitsForItsEnd() throws Exception {
         Process supervisor = supervise(
                 "trap 'echo stopped >> starts; exit 143' TERM; echo start >> starts; while :; do sleep 0.05; done");

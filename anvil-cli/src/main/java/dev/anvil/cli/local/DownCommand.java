@@ -45,7 +45,7 @@ public final class DownCommand implements Callable<Integer> {
         DataFolder folder = data.folder();
         Optional<ProcessHandle> withoutDisk = InstanceLock.holderOnDeadDisk(folder);
         if (withoutDisk.isPresent()) {
-            // The supervisor cannot read its file either, so it does not restart the instance.
+            // The supervisor cannot use the folder either, so it does not restart the instance.
             withoutDisk.get().destroy();
             awaitEnd(withoutDisk.get());
             System.out.println("stopped; the disk of " + folder + " has failed: see docs/operations/disks.md");

@@ -2,7 +2,6 @@ package dev.anvil.datafolder;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -64,18 +63,19 @@ public final class InstanceLock implements AutoCloseable {
         }
     }
 
-    /** Finds the instance by its open files, which Linux lists, if the disk of the lock file fails to read. */
+    /** Finds the instance by its open files, which Linux lists, if the disk of the lock file has failed. */
     public static Optional<ProcessHandle> holderOnDeadDisk(DataFolder folder) {
-        return failsToRead(folder.lock())
+        return !Files.isSymbolicLink(folder.lock()) && isOnDeadDisk(folder.lock())
                 ? ProcessHandle.allProcesses()
                         .filter(process -> hasOpen(process, folder.lock()))
                         .findFirst()
                 : Optional.empty();
     }
 
-    private static boolean failsToRead(Path file) {
-        try (InputStream content = Files.newInputStream(file)) {
-            int _ = content.read();
+    /** After an error, a file system may become read-only and still serve reads from the cache. */
+    private static boolean isOnDeadDisk(Path file) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            int _ = channel.read(ByteBuffer.allocate(1));
             return false;
         } catch (NoSuchFileException | AccessDeniedException _) {
             return false;
@@ -91,7 +91,7 @@ public final class InstanceLock implements AutoCloseable {
                 .anyMatch(descriptor -> {
                     try {
                         return Files.readSymbolicLink(descriptor.toPath()).equals(file)
-                                && failsToRead(descriptor.toPath());
+                                && isOnDeadDisk(descriptor.toPath());
                     } catch (IOException _) {
                         // The file was closed meanwhile.
                         return false;

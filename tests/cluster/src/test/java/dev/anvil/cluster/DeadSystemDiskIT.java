@@ -37,6 +37,27 @@ class DeadSystemDiskIT {
         }
     }
 
+    @Test
+    void instanceIsFoundOnADiskThatCanStillBeRead(@TempDir Path root) throws Exception {
+        LoopDisk.assumeLoopDevices();
+        DataFolder data = new DataFolder(Files.createDirectory(root.resolve("data")));
+        LoopDisk disk = new LoopDisk(root.resolve("image"), data.root());
+        disk.mount();
+        Files.writeString(data.lock(), "1\n");
+        Process instance = new ProcessBuilder("sleep", "infinity")
+                .redirectInput(data.lock().toFile())
+                .start();
+        try {
+            assertThat(InstanceLock.holderOnDeadDisk(data)).isEmpty();
+
+            disk.makeReadOnly();
+            assertThat(InstanceLock.holderOnDeadDisk(data)).contains(instance.toHandle());
+        } finally {
+            instance.destroy();
+            disk.unmount();
+        }
+    }
+
     private static Process openLock(DataFolder data) throws IOException {
         return new ProcessBuilder("cat").redirectOutput(data.lock().toFile()).start();
     }
