@@ -160,6 +160,10 @@ public final class RaftRegister implements Closeable {
             throw new IOException("this member cannot write its log of Raft");
         }
         requireSpace();
+        if (kind == Kind.REQUEST_VOTE) {
+            // A candidate has voted for itself.
+            syncVote(RequestVoteRequestProto.parseFrom(message));
+        }
         byte[] answer = network.call(recipient, kind, message);
         requireSpace();
         return answer;
@@ -230,9 +234,14 @@ public final class RaftRegister implements Closeable {
         };
     }
 
-    /** Ratis stores its vote by renaming a file, which a power failure undoes unless the folder is synced. */
     private MessageLite vote(RequestVoteRequestProto request) throws IOException {
         MessageLite reply = server.requestVote(request);
+        syncVote(request);
+        return reply;
+    }
+
+    /** Ratis stores its vote by renaming a file, which a power failure undoes unless the folder is synced. */
+    private void syncVote(RequestVoteRequestProto request) throws IOException {
         if (!request.getPreVote()) {
             sync(server.getDivision(group)
                     .getRaftStorage()
@@ -240,7 +249,6 @@ public final class RaftRegister implements Closeable {
                     .getCurrentDir()
                     .toPath());
         }
-        return reply;
     }
 
     /**
