@@ -2,6 +2,7 @@ package dev.anvil.cli.local;
 
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.DeadDisk;
 import dev.anvil.datafolder.EphemeralFolders;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.PostgresProcesses;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -43,11 +43,13 @@ public final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         DataFolder folder = data.folder();
-        Optional<ProcessHandle> withoutDisk = InstanceLock.holderOnDeadDisk(folder);
-        if (withoutDisk.isPresent()) {
+        List<ProcessHandle> withoutDisk = DeadDisk.processesOf(folder);
+        if (!withoutDisk.isEmpty()) {
             // The supervisor cannot use the folder either, so it does not restart the instance.
-            withoutDisk.get().destroy();
-            awaitEnd(withoutDisk.get());
+            withoutDisk.forEach(ProcessHandle::destroy);
+            for (ProcessHandle process : withoutDisk) {
+                awaitEnd(process);
+            }
             System.out.println("stopped; the disk of " + folder + " has failed: see docs/operations/disks.md");
             return 0;
         }

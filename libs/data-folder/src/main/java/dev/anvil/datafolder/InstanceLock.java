@@ -1,21 +1,17 @@
 package dev.anvil.datafolder;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,42 +57,6 @@ public final class InstanceLock implements AutoCloseable {
             String pid = Files.readString(file).strip();
             return pid.matches("[0-9]{1,10}") ? OptionalLong.of(Long.parseLong(pid)) : OptionalLong.empty();
         }
-    }
-
-    /** Finds the instance by its open files, which Linux lists, if the disk of the lock file has failed. */
-    public static Optional<ProcessHandle> holderOnDeadDisk(DataFolder folder) {
-        return !Files.isSymbolicLink(folder.lock()) && isOnDeadDisk(folder.lock())
-                ? ProcessHandle.allProcesses()
-                        .filter(process -> hasOpen(process, folder.lock()))
-                        .findFirst()
-                : Optional.empty();
-    }
-
-    /** After an error, a file system may become read-only and still serve reads from the cache. */
-    private static boolean isOnDeadDisk(Path file) {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            int _ = channel.read(ByteBuffer.allocate(1));
-            return false;
-        } catch (NoSuchFileException | AccessDeniedException _) {
-            return false;
-        } catch (IOException _) {
-            return true;
-        }
-    }
-
-    /** The path alone is not enough, because a healthy instance in a container can have the same one. */
-    private static boolean hasOpen(ProcessHandle process, Path file) {
-        return Stream.ofNullable(new File("/proc/" + process.pid() + "/fd").listFiles())
-                .flatMap(Stream::of)
-                .anyMatch(descriptor -> {
-                    try {
-                        return Files.readSymbolicLink(descriptor.toPath()).equals(file)
-                                && isOnDeadDisk(descriptor.toPath());
-                    } catch (IOException _) {
-                        // The file was closed meanwhile.
-                        return false;
-                    }
-                });
     }
 
     private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {

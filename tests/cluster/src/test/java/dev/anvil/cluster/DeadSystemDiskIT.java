@@ -3,7 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.datafolder.DataFolder;
-import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.DeadDisk;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
@@ -26,10 +26,10 @@ class DeadSystemDiskIT {
         Process failed = openLock(data);
         try {
             LoopDisk.destroy(List.of(disk));
-            assertThat(InstanceLock.holderOnDeadDisk(data)).contains(failed.toHandle());
+            assertThat(DeadDisk.processesOf(data)).containsExactly(failed.toHandle());
 
             failed.destroyForcibly().waitFor();
-            assertThat(InstanceLock.holderOnDeadDisk(data)).isEmpty();
+            assertThat(DeadDisk.processesOf(data)).isEmpty();
         } finally {
             healthy.destroy();
             failed.destroy();
@@ -38,24 +38,38 @@ class DeadSystemDiskIT {
     }
 
     @Test
-    void instanceIsFoundOnADiskThatCanStillBeRead(@TempDir Path root) throws Exception {
+    void instanceAndThenItsPostgresAreFoundOnADiskThatCanStillBeRead(@TempDir Path root) throws Exception {
         LoopDisk.assumeLoopDevices();
         DataFolder data = new DataFolder(Files.createDirectory(root.resolve("data")));
         LoopDisk disk = new LoopDisk(root.resolve("image"), data.root());
         disk.mount();
         Files.writeString(data.lock(), "1\n");
-        Process instance = new ProcessBuilder("sleep", "infinity")
-                .redirectInput(data.lock().toFile())
-                .start();
+        Path log = Files.createFile(data.log());
+        Path shell = Path.of("/bin/sh");
+        Process instance = read(shell, data.lock());
+        Process postgres = read(Files.copy(shell, root.resolve("postgres")), log);
+        Process viewer = read(shell, log);
+        DataFolder linked = new DataFolder(Files.createSymbolicLink(root.resolve("link"), data.root()));
         try {
-            assertThat(InstanceLock.holderOnDeadDisk(data)).isEmpty();
+            assertThat(DeadDisk.processesOf(data)).isEmpty();
 
             disk.makeReadOnly();
-            assertThat(InstanceLock.holderOnDeadDisk(data)).contains(instance.toHandle());
+            assertThat(DeadDisk.processesOf(data)).containsExactly(instance.toHandle());
+            assertThat(DeadDisk.processesOf(linked)).containsExactly(instance.toHandle());
+
+            instance.destroyForcibly().waitFor();
+            assertThat(DeadDisk.processesOf(data)).containsExactly(postgres.toHandle());
         } finally {
-            instance.destroy();
+            List.of(instance, postgres, viewer).forEach(Process::destroy);
             disk.unmount();
         }
+    }
+
+    private static Process read(Path shell, Path file) throws IOException {
+        Process process =
+                new ProcessBuilder(shell.toString(), "-c", "exec 3<\"$0\"; echo; read end", file.toString()).start();
+        assertThat(process.getInputStream().read()).isEqualTo('\n');
+        return process;
     }
 
     private static Process openLock(DataFolder data) throws IOException {
