@@ -507,6 +507,24 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void undoFailsIfThePeriodHasLostHistory() {
+        create("evicted", Map.of("large", "x".repeat(100_000), "small", "1"));
+        delete("evicted", "large");
+        delete("evicted", "small");
+        String first = history("evicted").get("earliest").getAsString();
+        anvil("admin buckets update evicted --quota-bytes 50KB --yes");
+        put("evicted", "later", "2");
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> !history("evicted").get("earliest").getAsString().equals(first));
+
+        assertThat(refused("undo evicted --since 1h --keep-new --yes")).contains("undone", "may be incomplete");
+        assertThat(content("evicted")).containsOnlyKeys("small", "later");
+
+        assertThat(refused("undelete evicted/folder/")).contains("add --recursive");
+        assertThat(anvil("history evicted")).containsPattern("undelete +folder/ +changed nothing");
+    }
+
+    @Test
     void writerUndeletesButCannotPublish() {
         create("writable", Map.of());
         s3.putObject(put -> put.bucket("writable").key("own/a").acl("public-read"), RequestBody.fromString("1"));
@@ -570,6 +588,11 @@ class HistoryCommandsIT {
 
         delete("undeleted", "a");
         anvil("rb undeleted");
+        for (String command :
+                List.of("undelete undeleted/a", "undo undeleted --since 1h", "restore undeleted --to 1s")) {
+            assertThat(refused(command)).contains("bucket undelete undeleted");
+        }
+        assertThat(refused("undelete never-existed/a")).contains("unknown bucket");
         assertThat(anvil("bucket undelete")).contains("undeleted");
         assertThat(anvil("bucket undelete undeleted")).contains("replication or a snapshot schedule");
         assertThat(content("undeleted"))

@@ -193,7 +193,9 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     HistoryOutputFormatter.time(change.getStarted()),
                     HistoryOutputFormatter.lowerCase(change.getKind()),
                     change.getPrefix().isEmpty() ? "-" : HumanReadableText.escaped(change.getPrefix()),
-                    HistoryOutputFormatter.lowerCase(change.getState()),
+                    HistoryMessages.isVisible(change) && HistoryMessages.objects(change) == 0
+                            ? "changed nothing"
+                            : HistoryOutputFormatter.lowerCase(change.getState()),
                     change.getAdded(),
                     change.getReplaced(),
                     change.getDeleted(),

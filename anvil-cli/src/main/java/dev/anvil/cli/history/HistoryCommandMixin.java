@@ -2,20 +2,25 @@ package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -35,6 +40,37 @@ final class HistoryCommandMixin {
     <T> T send(Function<HistoryServiceBlockingStub, T> request) {
         try (GatewayConnection server = open()) {
             return request.apply(server.history());
+        }
+    }
+
+    /** Runs a command that brings objects back, and returns its exit code. Their bucket may be deleted too. */
+    int change(String bucket, ToIntFunction<GatewayConnection> change) {
+        try (GatewayConnection server = open()) {
+            try {
+                return change.applyAsInt(server);
+            } catch (StatusRuntimeException e) {
+                if (RefusalReasonTrailer.reasonOf(e).equals("NO_SUCH_BUCKET") && isDeleted(server, bucket)) {
+                    throw new CommandFailure(
+                            "the bucket " + bucket + " was deleted. To bring it back with its objects, run: "
+                                    + command("bucket", "undelete", bucket),
+                            e);
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static boolean isDeleted(GatewayConnection server, String bucket) {
+        try {
+            return server
+                    .history()
+                    .listDeletedBuckets(ListDeletedBucketsRequest.getDefaultInstance())
+                    .getBucketsList()
+                    .stream()
+                    .anyMatch(deleted -> deleted.getName().equals(bucket));
+        } catch (StatusRuntimeException _) {
+            // The caller may not be allowed to list them, and gets the first refusal.
+            return false;
         }
     }
 

@@ -79,9 +79,9 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new CommandFailure("--single-key needs an object: write BUCKET/KEY");
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
-        try (GatewayConnection server = history.open()) {
-            return into == null ? restore(server.history(), objects) : restoreInto(server, objects, into);
-        }
+        return history.change(
+                objects.bucket(),
+                server -> into == null ? restore(server.history(), objects) : restoreInto(server, objects, into));
     }
 
     private int restore(HistoryServiceBlockingStub server, ObjectSelection objects) {

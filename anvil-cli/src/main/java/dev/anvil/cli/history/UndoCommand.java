@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Without --by and --since, it lists who has changed the bucket. Otherwise it shows what it will do, and"
                     + " asks. Objects that others have changed afterwards stay as they are. All other objects change"
-                    + " at the same moment, and the undo can itself be undone.",
+                    + " at the same moment, and the undo can itself be undone. If the history no longer covers the whole"
+                    + " period, it undoes the rest and exits with 1.",
             "",
             "Examples:",
             "  anvil undo photos",
@@ -108,7 +109,7 @@ public final class UndoCommand implements Callable<Integer> {
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
         if (by != null || since != null) {
-            return history.send(server -> undo(server, objects));
+            return history.change(objects.bucket(), server -> undo(server.history(), objects));
         }
         if (confirmed || keepNew || until != null) {
             throw new CommandFailure("nothing was changed: choose what to undo with --by or --since");
@@ -192,17 +193,24 @@ public final class UndoCommand implements Callable<Integer> {
             throw new CommandFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
                     + "` lists who has changed the bucket");
         }
-        if (!confirmed && !Terminal.confirm("Undo these changes?")) {
+        boolean incomplete = reachesDeletedHistory(state);
+        if (!confirmed && !Terminal.confirm(incomplete ? "Undo only these changes?" : "Undo these changes?")) {
             throw new CommandFailure("nothing was changed: to undo these changes, repeat the command with --yes");
         }
         BucketChange done = ChangeMixin.run(planned, objects.bucket());
-        return ChangeMixin.report(
+        int status = ChangeMixin.report(
                 history,
                 objects,
                 done,
                 HistoryMessages.isOn(state),
                 "undone",
                 "nothing was undone" + HistoryOutputFormatter.skipped(done.getSkipped()));
+        if (incomplete) {
+            throw new CommandFailure("the undo may be incomplete, because the history of " + objects.bucket()
+                    + " no longer has the changes before " + HistoryOutputFormatter.point(first)
+                    + ". If there is an older snapshot, `anvil restore` can return to it");
+        }
+        return status;
     }
 
     /** An upload and its deletion cancel each other out. Returns how to get such objects back, if there are any. */
@@ -218,14 +226,29 @@ public final class UndoCommand implements Callable<Integer> {
     /** Returns the time since which changes are undone, and says so if the history is shorter than requested. */
     private PointInTime beginning(History state) {
         Instant earliest = MessageTimes.instant(state.getEarliest());
-        PointInTime requested = since != null
-                ? since
-                : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
-        if (requested instanceof PointInTime.Time(Instant time) && time.isBefore(earliest)) {
+        if (beginsBeforeHistory(state)) {
             history.print("the history of " + location.bucket() + " begins at " + HistoryOutputFormatter.time(earliest)
                     + ", so earlier changes stay");
             return new PointInTime.Time(earliest);
         }
-        return requested;
+        return requestedBeginning(state);
+    }
+
+    private PointInTime requestedBeginning(History state) {
+        return since != null
+                ? since
+                : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
+    }
+
+    private boolean beginsBeforeHistory(History state) {
+        return requestedBeginning(state) instanceof PointInTime.Time(Instant time)
+                && time.isBefore(MessageTimes.instant(state.getEarliest()));
+    }
+
+    /** A young bucket has lost no history, and without --since a short retention only shortens the period. */
+    private boolean reachesDeletedHistory(History state) {
+        Instant expiredUntil = MessageTimes.instant(state.getNow()).minus(MessageTimes.duration(state.getRetention()));
+        boolean mayHaveExpired = MessageTimes.instant(state.getEarliest()).isBefore(expiredUntil);
+        return beginsBeforeHistory(state) && (state.getShortened() || (since != null && mayHaveExpired));
     }
 }
