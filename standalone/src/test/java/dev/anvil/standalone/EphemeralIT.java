@@ -55,7 +55,9 @@ class EphemeralIT {
                     .contains("-XX:TieredStopAtLevel=1")
                     .doesNotContain("-XX:AOTMode=off");
             assertThat(folder.postgres().resolve("data/anvil.conf")).content().contains("fsync = off");
-            assertThat(shell.run("./anvil", "status").succeeded().output()).contains("keeps nothing");
+            assertThat(shell.run("./anvil", "status").succeeded().output())
+                    .contains("keeps nothing")
+                    .doesNotContain("--backup-to");
             assertThat(shell.run("./anvil", "admin", "nodes", "invite", "--data", folder.toString())
                             .output())
                     .contains("belongs to an ephemeral store");

@@ -43,7 +43,7 @@ final class GarbageSweepCommands {
                         .resumeSweep(ResumeSweepRequest.newBuilder()
                                 .setLossConfirmation(admin.confirmLoss(LossConfirmation.SWEEP))
                                 .build()),
-                state -> "The sweep is now " + text(state));
+                state -> state.getHalted() ? text(state) : "the sweep has resumed");
     }
 
     private static String loss(AdminClient server) {
@@ -74,6 +74,6 @@ final class GarbageSweepCommands {
                 ? "halted since " + Instant.ofEpochMilli(state.getHaltedMillis())
                         + ", because the catalogue was restored from a backup or may lack the latest writes."
                         + " No shards are deleted until `anvil admin sweep resume`"
-                : "not halted; the catalogue is at epoch " + state.getEpoch();
+                : "not halted";
     }
 }

@@ -28,7 +28,7 @@ public final class RedundancyFormatter {
             table.row("catalogue", CatalogueFormatter.server(server));
             server.standbys().forEach(standby -> table.row("  copy", CatalogueFormatter.standby(standby)));
         }
-        if (report.isKnown()) {
+        if (report.isKnown() && !report.isEphemeral()) {
             table.row("last backup", backup(report.backup()));
         }
     }

@@ -12,7 +12,6 @@ import dev.anvil.admin.v1.TaskState;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.model.Author;
-import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -174,7 +173,7 @@ public final class FindingCollector {
     /** An external server may have backups that Anvil cannot see. */
     private static void addMissingBackup(RedundancyReport report, DriveSpace space, List<Finding> findings) {
         if (report.backup().isNotSetUp()
-                && !EphemeralMode.isEnabled()
+                && !report.isEphemeral()
                 && space.usedBytes() >= BYTES_WORTH_A_BACKUP
                 && report.catalogue().stream().noneMatch(CatalogueServer::isExternal)) {
             findings.add(new Finding(

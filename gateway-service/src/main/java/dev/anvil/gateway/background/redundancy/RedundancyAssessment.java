@@ -380,7 +380,7 @@ final class RedundancyAssessment {
     private Optional<Finding> layoutFinding() {
         if (EphemeralMode.isEnabled()) {
             return Optional.of(new Finding(
-                    Kind.LIMITED_REDUNDANCY,
+                    Kind.EPHEMERAL,
                     Severity.INFO,
                     "This store is ephemeral and keeps nothing",
                     "Everything is deleted when it stops. To keep data, start Anvil without `--ephemeral`."));
@@ -480,7 +480,9 @@ final class RedundancyAssessment {
                     Kind.CATALOGUE_COPIES,
                     Severity.WARN,
                     noFailover(server),
-                    reasons + "Do not stop another member. If a machine is lost, add one with `anvil join`."));
+                    reasons
+                            + "Do not stop another member. If the system disk of a member has failed, replace it and run"
+                            + " `anvil recover` there. If the whole machine is lost, add one with `anvil join`."));
         }
         if (server.clockDifferenceSeconds() > MAX_CLOCK_DIFFERENCE_SECONDS) {
             findings.add(new Finding(

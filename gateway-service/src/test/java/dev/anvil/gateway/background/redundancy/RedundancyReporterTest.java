@@ -244,7 +244,8 @@ class RedundancyReporterTest {
             useMembers(1, voter(1), unready, member(3, Standby.State.ASYNCHRONOUS, Standby.Role.LEARNER, ""));
             expect(State.DEGRADED, "8+4. Survives the loss of 1 disk. " + title + ".", "WARN " + title);
             assertThat(reporter.report().warnings().getFirst().explanation())
-                    .startsWith("node2 (node2:1): " + unready.note());
+                    .startsWith("node2 (node2:1): " + unready.note())
+                    .contains("`anvil recover`");
         }
     }
 

@@ -34,6 +34,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         NO_REDUNDANCY,
         NO_NODE_REDUNDANCY,
         LIMITED_REDUNDANCY,
+        EPHEMERAL,
         COUNTING,
         CATALOGUE_COPIES,
         CATALOGUE_ON_ONE_NODE,

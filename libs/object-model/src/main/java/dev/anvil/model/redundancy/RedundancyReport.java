@@ -95,6 +95,11 @@ public record RedundancyReport(
         return findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.COUNTING);
     }
 
+    /** Returns whether the store deletes everything when it stops, and so can have no backups. */
+    public boolean isEphemeral() {
+        return findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.EPHEMERAL);
+    }
+
     /** Returns whether every object that was counted has enough shards. */
     public boolean isReadable() {
         return isKnown() && state != State.UNREADABLE;
