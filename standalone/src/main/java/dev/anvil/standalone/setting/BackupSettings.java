@@ -3,6 +3,7 @@ package dev.anvil.standalone.setting;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,8 +25,10 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
         Optional<SettingValue> place = sources.get(KnownSetting.ANVIL_BACKUP_TO);
         boolean off =
                 place.filter(setting -> setting.value().equals(UpSettings.OFF)).isPresent();
+        Optional<String> parsed = place.filter(_ -> !off).map(setting -> parsePlace(setting.name(), setting.value()));
+        parsed.ifPresent(address -> requireNewFolderExists(address, sources));
         return new BackupSettings(
-                place.filter(_ -> !off).map(setting -> parsePlace(setting.name(), setting.value())),
+                parsed,
                 off,
                 sources.get(KnownSetting.ANVIL_BACKUP_EVERY)
                         .map(BackupSettings::parseInterval)
@@ -35,17 +38,30 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
                         .orElse(7));
     }
 
+    /** Only a new option is checked, because a backup disk that fails later must not prevent a start. */
+    private static void requireNewFolderExists(String place, SettingSources sources) {
+        KnownSetting setting = KnownSetting.ANVIL_BACKUP_TO;
+        boolean isNew = sources.options().containsKey(setting.name())
+                && !place.equals(sources.file().get(setting.name()));
+        InvalidSettingException.throwIf(
+                isNew && place.startsWith("/") && !Files.isDirectory(Path.of(place)),
+                setting.option().orElseThrow(),
+                place,
+                "this folder does not exist. Create it, or mount its disk");
+    }
+
     /** Returns an absolute path, or a URL without a final slash. */
     public static String parsePlace(String setting, String text) {
         if (BUCKET.matcher(text).matches()) {
             return text.replaceFirst("/$", "");
         }
         // The message does not repeat the text, which may contain a password.
-        InvalidSettingException.throwIf(
-                text.isBlank() || text.contains(":/"),
-                setting,
-                "neither a folder nor the URL of a bucket",
-                "give a folder, or https://HOST/BUCKET/PREFIX without credentials");
+        if (text.isBlank() || text.contains(":/")) {
+            throw new InvalidSettingException(
+                    setting,
+                    "neither a folder nor the URL of a bucket",
+                    "give a folder, or https://HOST/BUCKET/PREFIX without credentials");
+        }
         return Path.of(text).toAbsolutePath().normalize().toString();
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.model.BucketName;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Arrays;
 import java.util.List;
@@ -33,6 +35,11 @@ public record InitialBucket(String name, boolean publicRead, boolean publicList)
     private static InitialBucket parse(SettingValue setting, String text) {
         int colon = text.indexOf(':');
         String name = colon < 0 ? text : text.substring(0, colon);
+        try {
+            var _ = new BucketName(name);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidSettingException(setting.name(), "'" + setting.value() + "'", FailureMessage.of(e));
+        }
         return switch (colon < 0 ? "private" : text.substring(colon + 1)) {
             // "none" and "download" are MinIO's names.
             case "private", "none" -> new InitialBucket(name, false, false);

@@ -164,16 +164,25 @@ class UpSettingsTest {
     @Test
     void pathsAreRememberedAsAbsoluteOnesAndActionsAreNotRemembered() {
         UpSettings settings = read(
-                Map.of(),
-                "--backup-to=backups",
-                "--tls-key=off",
-                "--buckets=photos",
-                "--drives",
-                "2",
-                "--init-cluster");
+                Map.of(), "--backup-to=src", "--tls-key=off", "--buckets=photos", "--drives", "2", "--init-cluster");
         assertThat(settings.remembered().values())
                 .isEqualTo(Map.of(
-                        "ANVIL_BACKUP_TO", Path.of("backups").toAbsolutePath().toString(), "ANVIL_TLS_KEY", "off"));
+                        "ANVIL_BACKUP_TO", Path.of("src").toAbsolutePath().toString(), "ANVIL_TLS_KEY", "off"));
+    }
+
+    @Test
+    void missingFolderForBackupsIsRefusedOnlyWhenItIsFirstGiven() throws IOException {
+        Path backups = data.resolve("backups");
+        String option = "--backup-to=" + backups;
+        assertThatThrownBy(() -> read(Map.of(), option)).hasMessageContainingAll("--backup-to", "does not exist");
+
+        Files.createDirectory(backups);
+        UpSettings first = read(Map.of(), option);
+        first.remembered().write(first.folder());
+        Files.delete(backups);
+
+        assertThat(read(Map.of(), option).backups().place()).contains(backups.toString());
+        assertThat(read(Map.of()).backups().place()).contains(backups.toString());
     }
 
     @Test
@@ -204,6 +213,7 @@ class UpSettingsTest {
         "ANVIL_LOG_LEVEL, loud, 'error, warn, info, debug or trace'",
         "ANVIL_LOG_FORMAT, json, 'logstash, ecs or gelf'",
         "ANVIL_BUCKETS, photos:everybody, public-read",
+        "ANVIL_BUCKETS, Bad_Name, invalid bucket name",
         "JWT_SECRET, short, openssl rand -hex 32",
         "ANVIL_SECRET_ENCRYPTION_KEY, 1234, 64 hexadecimal digits",
         "ANVIL_CLUSTER_SECRET, short, openssl rand -hex 32",
