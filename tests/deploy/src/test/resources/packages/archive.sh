@@ -11,6 +11,10 @@ curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in
 END
 su - stranger -c 'sh -eux first'
 grep -q 'PostgreSQL Database Management System' /home/stranger/anvil-*/THIRD-PARTY-LICENSES.txt
+# The links in its documents lead to files that it contains.
+grep -roE --include='*.md' ']\(\.\./[^):#]+' /home/stranger/anvil-*/ | while IFS=: read -r page link; do
+    [ -e "${page%/*}/${link#??}" ] || { echo "$page has a dead link: $link" && exit 1; }
+done
 
 # A minute after the first start, the AOT caches are created beside the running instance.
 # That run must not get the variables of the node.
