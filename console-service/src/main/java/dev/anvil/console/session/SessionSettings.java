@@ -24,7 +24,7 @@ record SessionSettings(
         if (!sessionKey.isEmpty() && !sessionKey.matches("[0-9a-fA-F]{64}")) {
             throw new InvalidSettingException(
                     "ANVIL_CONSOLE_SESSION_KEY",
-                    "(" + sessionKey.length() + " characters)",
+                    sessionKey.length() + " characters long",
                     "give exactly 64 hexadecimal digits, for example from: openssl rand -hex 32");
         }
         if (sessionLifetime.compareTo(MIN_LIFETIME) < 0 || sessionLifetime.compareTo(MAX_LIFETIME) > 0) {

@@ -47,11 +47,12 @@ public record DatabaseUrls(String global, String regional) {
     }
 
     private static String checked(String url, String name, String otherName) {
-        InvalidSettingException.throwIf(
-                url.isEmpty(),
-                name,
-                "(not set)",
-                "set both database URLs, or unset " + otherName + " to use the embedded PostgreSQL");
+        if (url.isEmpty()) {
+            throw new InvalidSettingException(
+                    name,
+                    "not set",
+                    "set both database URLs, or unset " + otherName + " to use the embedded PostgreSQL");
+        }
         PostgresUrl _ = PostgresUrl.parse(name, url);
         return url;
     }

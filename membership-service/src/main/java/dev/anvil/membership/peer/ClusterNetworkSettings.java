@@ -53,7 +53,7 @@ record ClusterNetworkSettings(
         List<Multiaddr> addresses = multiaddrs("CLUSTER_LISTEN_ADDR", listen);
         if (addresses.isEmpty()) {
             throw new InvalidSettingException(
-                    "CLUSTER_LISTEN_ADDR", "(not set)", "give a multiaddress such as " + EXAMPLE);
+                    "CLUSTER_LISTEN_ADDR", "not set", "give a multiaddress such as " + EXAMPLE);
         }
         for (Multiaddr address : addresses) {
             throwIf(

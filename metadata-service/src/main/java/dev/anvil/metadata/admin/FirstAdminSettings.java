@@ -20,7 +20,7 @@ record FirstAdminSettings(
         if (clientId.isEmpty() != clientSecret.isEmpty()) {
             throw new InvalidSettingException(
                     clientId.isEmpty() ? ID_VARIABLE : SECRET_VARIABLE,
-                    "(not set)",
+                    "not set",
                     "set both " + ID_VARIABLE + " and " + SECRET_VARIABLE + ", or neither");
         }
     }

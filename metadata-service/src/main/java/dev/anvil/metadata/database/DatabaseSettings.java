@@ -36,7 +36,7 @@ record DatabaseSettings(
         if (globalUrl.isBlank() && regionalUrl.isBlank()) {
             throw new InvalidSettingException(
                     "GLOBAL_DATABASE_URL",
-                    "(not set), like REGIONAL_DATABASE_URL",
+                    "not set, like REGIONAL_DATABASE_URL",
                     "set at least one of them, as postgres://USER:PASSWORD@HOST:PORT/DATABASE");
         }
         if (globalUrl.equals(regionalUrl)) {

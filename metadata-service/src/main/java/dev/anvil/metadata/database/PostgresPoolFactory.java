@@ -159,11 +159,12 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     private static void requireNoUnfinishedRestore(Schema schema, DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection();
                 ResultSet found = connection.getMetaData().getSchemas(null, SchemaMigrations.UNFINISHED_RESTORE)) {
-            InvalidSettingException.throwIf(
-                    found.next(),
-                    schema + "_DATABASE_URL",
-                    "a database whose restore has not finished",
-                    "wait for `anvil backup restore`, or repeat it if it was interrupted");
+            if (found.next()) {
+                throw new InvalidSettingException(
+                        schema + "_DATABASE_URL",
+                        "a database whose restore has not finished",
+                        "wait for `anvil backup restore`, or repeat it if it was interrupted");
+            }
         }
     }
 

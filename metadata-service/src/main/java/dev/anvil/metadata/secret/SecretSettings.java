@@ -36,7 +36,7 @@ record SecretSettings(
             throw new InvalidSettingException(
                     variable,
                     digits.isEmpty()
-                            ? "(not set)"
+                            ? "not set"
                             : "not " + KEY_DIGITS + " hex digits (" + digits.length() + " characters)",
                     "set the same " + KEY_DIGITS
                             + " hex digits on all metadata services, for example from: openssl rand -hex 32");

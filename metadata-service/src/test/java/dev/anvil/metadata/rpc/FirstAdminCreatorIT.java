@@ -40,6 +40,6 @@ class FirstAdminCreatorIT {
         assertThatThrownBy(() -> RunningService.start(
                                 global.url(), regional.url(), Map.of("anvil.admin.client-id", "FIRSTADMIN"))
                         .close())
-                .hasStackTraceContaining("ANVIL_ADMIN_CLIENT_SECRET is (not set)");
+                .hasStackTraceContaining("ANVIL_ADMIN_CLIENT_SECRET is not set");
     }
 }

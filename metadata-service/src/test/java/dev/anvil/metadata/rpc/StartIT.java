@@ -58,7 +58,7 @@ class StartIT {
     @Test
     void requiresAnEncryptionKey() {
         assertThat(refusal(Map.of("anvil.secret-encryption-key", "")))
-                .hasMessageContaining("ANVIL_SECRET_ENCRYPTION_KEY is (not set)");
+                .hasMessageContaining("ANVIL_SECRET_ENCRYPTION_KEY is not set");
     }
 
     @Test

@@ -111,7 +111,7 @@ public final class BackupCommands {
         static String requiredPlace(BackupVariables environment, String option, @Nullable String value) {
             return place(environment, option, value)
                     .orElseThrow(() -> new InvalidSettingException(
-                            option, "(not set)", "give a folder, or the URL of a bucket: https://HOST/BUCKET/PREFIX"));
+                            option, "not set", "give a folder, or the URL of a bucket: https://HOST/BUCKET/PREFIX"));
         }
 
         /** Backups are needed most when the catalogue is lost. */

@@ -43,7 +43,9 @@ public record NodeNetwork(
     public static ServiceChannelFactory clientOf(Map<String, String> variables) {
         String name = InstanceVariables.CLUSTER_SECRET;
         String value = variables.getOrDefault(name, "");
-        InvalidSettingException.throwIf(value.isBlank(), name, "(not set)", "set it, so that the other nodes answer");
+        if (value.isBlank()) {
+            throw new InvalidSettingException(name, "not set", "set it, so that the other nodes answer");
+        }
         return clientOf(
                 variables,
                 new LiveSecret(

@@ -47,7 +47,7 @@ public final class EncryptionKeyPrompt {
         if (!VALID.test(key)) {
             throw new InvalidSettingException(
                     VARIABLE,
-                    key.isBlank() ? "(not set)" : "(" + key.length() + " characters)",
+                    key.isBlank() ? "not set" : key.length() + " characters long",
                     "set it to the 64 hexadecimal digits that the first start has shown, or the last rotation. They"
                             + " were in secrets.env");
         }

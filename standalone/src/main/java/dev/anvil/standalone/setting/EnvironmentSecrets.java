@@ -74,7 +74,7 @@ public record EnvironmentSecrets(Map<String, String> values, VaultSettings vault
     }
 
     private static InvalidSettingException invalid(SettingValue setting, String fix) {
-        return new InvalidSettingException(setting.name(), "(" + setting.value().length() + " characters)", fix);
+        return new InvalidSettingException(setting.name(), setting.value().length() + " characters long", fix);
     }
 
     @Override

@@ -102,7 +102,7 @@ public final class EphemeralSettings {
                     || !InetAddress.getByName(address.host()).isLoopbackAddress()) {
                 throw new InvalidSettingException(
                         SECRET,
-                        "(not set)",
+                        "not set",
                         "other machines can reach " + address + ", and the default key of an ephemeral store is"
                                 + " public. Set " + KEY_ID + " and " + SECRET);
             }

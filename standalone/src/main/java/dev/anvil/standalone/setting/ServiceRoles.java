@@ -50,7 +50,7 @@ public record ServiceRoles(
         if (addresses.isEmpty()) {
             throw new InvalidSettingException(
                     setting.name(),
-                    "(not set)",
+                    "not set",
                     "give the address of that service as HOST:PORT, or add its role to --roles");
         }
         return addresses;

@@ -108,7 +108,7 @@ public record StorageSettings(
         if (drivesRoot.isBlank()) {
             throw new InvalidSettingException(
                     "ANVIL_STORAGE_DRIVES",
-                    "(not set)",
+                    "not set",
                     "give the folders of this node's drives, separated by commas, for example /mnt/disk1,/mnt/disk2,"
                             + " or set ANVIL_STORAGE_DRIVES_ROOT to a folder that contains them all");
         }

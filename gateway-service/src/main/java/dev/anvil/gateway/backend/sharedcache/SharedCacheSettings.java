@@ -47,7 +47,7 @@ record SharedCacheSettings(
         } catch (IllegalArgumentException _) {
             throw new InvalidSettingException(
                     "ANVIL_SHARED_CACHE_URL",
-                    "(not a valid URL)",
+                    "not a valid URL",
                     "give redis://HOST:PORT, or rediss:// for TLS, with USER:PASSWORD@ before the host if it requires"
                             + " them");
         }
@@ -72,7 +72,7 @@ record SharedCacheSettings(
         if (!key.strip().matches("[0-9a-fA-F]{" + KEY_DIGITS + "}")) {
             throw new InvalidSettingException(
                     "ANVIL_SECRET_ENCRYPTION_KEY",
-                    key.isBlank() ? "(not set)" : "(not a valid key)",
+                    key.isBlank() ? "not set" : "not a valid key",
                     "give the same 64 hex digits as on the metadata services: they encrypt the shared cache");
         }
         return new SharedCacheCipher(HexFormat.of().parseHex(key.strip()));

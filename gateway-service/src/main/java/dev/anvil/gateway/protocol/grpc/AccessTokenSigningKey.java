@@ -22,7 +22,7 @@ final class AccessTokenSigningKey {
         if (secret.length() < MIN_CHARACTERS) {
             throw new InvalidSettingException(
                     variable,
-                    secret.isEmpty() ? "(not set)" : "(" + secret.length() + " characters)",
+                    secret.isEmpty() ? "not set" : secret.length() + " characters long",
                     "set the same secret on all gateways, with at least " + MIN_CHARACTERS
                             + " characters, for example from: openssl rand -hex 32");
         }

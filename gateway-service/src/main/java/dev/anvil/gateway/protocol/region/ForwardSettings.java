@@ -31,7 +31,7 @@ record ForwardSettings(
         if (enabled != null && enabled && secret.isBlank()) {
             throw new InvalidSettingException(
                     "JWT_SECRET",
-                    "(not set)",
+                    "not set",
                     "set the same secret on the gateways of all regions, or disable forwarding");
         }
     }

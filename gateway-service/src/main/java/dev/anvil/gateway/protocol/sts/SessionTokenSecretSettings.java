@@ -19,7 +19,7 @@ record SessionTokenSecretSettings(
         if (secret.isBlank()) {
             throw new InvalidSettingException(
                     "JWT_SECRET",
-                    "(not set)",
+                    "not set",
                     "set the same secret on all gateways, for example from: openssl rand -hex 32");
         }
     }

@@ -70,8 +70,9 @@ final class BackupBucket implements BackupPlace {
 
     private static String required(Map<String, String> variables, String name) {
         String value = variables.getOrDefault(name, "");
-        InvalidSettingException.throwIf(
-                value.isBlank(), name, "(not set)", "set the key for the bucket of the backups");
+        if (value.isBlank()) {
+            throw new InvalidSettingException(name, "not set", "set the key for the bucket of the backups");
+        }
         return value;
     }
 

@@ -48,14 +48,16 @@ final class BackupEncryption {
 
     /** Encrypts with the present key, and decrypts with the former ones too. */
     BackupEncryption(Map<String, String> variables) {
-        InvalidSettingException.throwIf(
-                !variables.containsKey(KEY), KEY, "(not set)", "set it to the key of the installation");
+        if (!variables.containsKey(KEY)) {
+            throw new InvalidSettingException(KEY, "not set", "set it to the key of the installation");
+        }
         for (String text : keysIn(variables)) {
-            InvalidSettingException.throwIf(
-                    !text.matches("[0-9a-f]{64}"),
-                    keysById.isEmpty() ? KEY : FORMER_KEYS,
-                    "(" + text.length() + " characters)",
-                    "give exactly 64 hexadecimal digits for a key");
+            if (!text.matches("[0-9a-f]{64}")) {
+                throw new InvalidSettingException(
+                        keysById.isEmpty() ? KEY : FORMER_KEYS,
+                        text.length() + " characters long",
+                        "give exactly 64 hexadecimal digits for a key");
+            }
             byte[] key = HexFormat.of().parseHex(text);
             keysById.put(AesGcm.idOf(key), key);
         }

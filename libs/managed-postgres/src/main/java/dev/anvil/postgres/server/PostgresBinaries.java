@@ -108,7 +108,7 @@ public final class PostgresBinaries {
     private static InvalidSettingException unsupportedPlatform(String platform) {
         return new InvalidSettingException(
                 "GLOBAL_DATABASE_URL",
-                "(not set)",
+                "not set",
                 "anvil includes no PostgreSQL for " + platform
                         + ": set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL to your own server");
     }

@@ -60,7 +60,7 @@ public final class ClusterSecret {
         if (secret.length() < MIN_CHARACTERS) {
             throw new InvalidSettingException(
                     variable,
-                    secret.isEmpty() ? "(not set)" : "(" + secret.length() + " characters)",
+                    secret.isEmpty() ? "not set" : secret.length() + " characters long",
                     "set the same secret on all services of the cluster, with at least " + MIN_CHARACTERS
                             + " characters, for example from: openssl rand -hex 32");
         }

@@ -96,7 +96,7 @@ public final class AdvertisedAddressResolver {
             return firstInterfaceAddress()
                     .orElseThrow(() -> new InvalidSettingException(
                             VARIABLE,
-                            "(not set)",
+                            "not set",
                             "cannot determine the address of this machine (" + e.getMessage()
                                     + "): set the address at which other nodes reach it, as HOST:PORT"));
         }

@@ -42,7 +42,7 @@ public record HostPort(String host, int port) {
         if (addresses.isEmpty()) {
             throw new InvalidSettingException(
                     variable,
-                    "(not set)",
+                    "not set",
                     "give the gRPC addresses of the " + service + " service, for example " + service + ":50061");
         }
         return addresses;

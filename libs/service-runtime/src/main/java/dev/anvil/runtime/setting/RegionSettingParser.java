@@ -12,7 +12,7 @@ public final class RegionSettingParser {
         } catch (IllegalArgumentException _) {
             throw new InvalidSettingException(
                     "REGION",
-                    region.isEmpty() ? "(not set)" : "'" + region + "'",
+                    region.isEmpty() ? "not set" : "'" + region + "'",
                     "give the name of the region: 1 to 63 characters of a-z, 0-9 and '-', for example eu-central-1");
         }
     }

@@ -44,7 +44,7 @@ record TlsFiles(Path certificate, Path key, Optional<Path> authority) {
         String text = settings.apply(prefix + name);
         if (text.isBlank()) {
             throw new InvalidSettingException(
-                    prefix + name, "(not set)", "give a PEM file, or unset all of " + prefix + "*");
+                    prefix + name, "not set", "give a PEM file, or unset all of " + prefix + "*");
         }
         Path path = Path.of(text.strip()).toAbsolutePath();
         if (!Files.isReadable(path)) {

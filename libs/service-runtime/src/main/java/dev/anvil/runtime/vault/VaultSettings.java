@@ -28,7 +28,7 @@ public record VaultSettings(String address, String token, String tokenFile, Stri
             if (token.isEmpty() == tokenFile.isEmpty()) {
                 throw new InvalidSettingException(
                         "ANVIL_VAULT_TOKEN",
-                        token.isEmpty() ? "(not set)" : "set",
+                        token.isEmpty() ? "not set" : "set",
                         "set either it or ANVIL_VAULT_TOKEN_FILE");
             }
             if (!ca.isEmpty()) {

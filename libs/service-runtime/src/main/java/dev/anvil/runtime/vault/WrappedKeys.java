@@ -60,7 +60,7 @@ public final class WrappedKeys {
     private String unwrapKey(String wrapped) {
         if (!settings.isEnabled()) {
             throw new InvalidSettingException(
-                    VaultSettings.ADDRESS, "(not set)", "set it to the vault that has wrapped the encryption key");
+                    VaultSettings.ADDRESS, "not set", "set it to the vault that has wrapped the encryption key");
         }
         String key = keyByWrapped.get(wrapped);
         if (key == null) {
