@@ -247,7 +247,7 @@ final class RecoverCommand implements Callable<Integer> {
             System.out.printf(
                     """
                     Deletions are halted, so the drives keep the content of objects that the catalogue lacks.
-                      1. If you can bring back another drive, do so now, and repeat this command with --replace.
+                      1. If a drive is missing, try to bring it back now, and repeat this command with --replace.
                          The next start replaces the copies, and can replace newer ones.
                       2. %s starts the store.
                       3. %s compares the catalogue with the drives.

@@ -43,14 +43,8 @@ public final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         DataFolder folder = data.folder();
-        List<ProcessHandle> withoutDisk = DeadDisk.processesOf(folder);
-        if (!withoutDisk.isEmpty()) {
-            // The supervisor cannot use the folder either, so it does not restart the instance.
-            withoutDisk.forEach(ProcessHandle::destroy);
-            for (ProcessHandle process : withoutDisk) {
-                awaitEnd(process);
-            }
-            System.out.println("stopped; the disk of " + folder + " has failed: see docs/operations/disks.md");
+        if (DeadDisk.holds(folder)) {
+            stopOnDeadDisk(folder);
             return 0;
         }
         DataFolderOwner.require(folder);
@@ -77,6 +71,21 @@ public final class DownCommand implements Callable<Integer> {
         }
         repeatOutageWarning(folder, stoppedAt);
         return 0;
+    }
+
+    /** The supervisor cannot use the folder either, so it does not restart the instance. */
+    private void stopOnDeadDisk(DataFolder folder) throws IOException, InterruptedException, ExecutionException {
+        List<ProcessHandle> found = DeadDisk.processesOf(folder);
+        if (found.isEmpty() && Files.isDirectory(folder.root())) {
+            // The open files of another user's instance are hidden.
+            DataFolderOwner.require(folder);
+        }
+        found.forEach(ProcessHandle::destroy);
+        for (ProcessHandle process : found) {
+            awaitEnd(process);
+        }
+        System.out.println((found.isEmpty() ? "no running instance" : "stopped") + "; the disk of " + folder
+                + " has failed or is read-only: see docs/operations/disks.md");
     }
 
     private static void mentionEphemeralStores() throws IOException {

@@ -12,13 +12,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the processes of a data folder whose disk has failed by their open files, which Linux lists. */
+/** Finds the processes that use a data folder on a failed disk. Linux lists their open files. */
 public final class DeadDisk {
     private DeadDisk() {}
 
+    public static boolean holds(DataFolder folder) {
+        return !Files.isSymbolicLink(folder.lock()) && fails(folder.lock());
+    }
+
     /** Returns the instance, or the PostgreSQL servers that have outlived it. Returns nothing if the disk works. */
     public static List<ProcessHandle> processesOf(DataFolder folder) {
-        if (Files.isSymbolicLink(folder.lock()) || !fails(folder.lock())) {
+        if (!holds(folder)) {
             return List.of();
         }
         DataFolder real = withoutLinks(folder);

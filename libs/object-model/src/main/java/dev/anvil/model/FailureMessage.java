@@ -5,8 +5,10 @@ import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -70,6 +72,9 @@ public final class FailureMessage {
         return switch (failure) {
             case NoSuchFileException _ -> "file not found: " + line;
             case AccessDeniedException _ -> "permission denied: " + line;
+            case FileAlreadyExistsException e
+            when Files.isSymbolicLink(Path.of(String.valueOf(e.getFile()))) ->
+                "a symbolic link is in the way, or its target is missing: " + line;
             case FileAlreadyExistsException _ -> "a file is in the way: " + line;
             case NotDirectoryException _ -> "not a folder: " + line;
             case UnknownHostException _ -> "unknown host: " + line;

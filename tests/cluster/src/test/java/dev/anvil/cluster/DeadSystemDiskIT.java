@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DeadDisk;
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +47,7 @@ class DeadSystemDiskIT {
         LoopDisk disk = new LoopDisk(root.resolve("image"), data.root());
         disk.mount();
         Files.writeString(data.lock(), "1\n");
+        Files.writeString(data.supervisor(), "1\n");
         Path log = Files.createFile(data.log());
         Path shell = Path.of("/bin/sh");
         Process instance = read(shell, data.lock());
@@ -59,6 +63,13 @@ class DeadSystemDiskIT {
 
             instance.destroyForcibly().waitFor();
             assertThat(DeadDisk.processesOf(data)).containsExactly(postgres.toHandle());
+
+            postgres.destroyForcibly().waitFor();
+            assertThat(new Tool(root, Map.of())
+                            .run(Checkout.anvil(), "down", "--data", data.toString())
+                            .succeeded()
+                            .output())
+                    .contains("no running instance", "read-only");
         } finally {
             List.of(instance, postgres, viewer).forEach(Process::destroy);
             disk.unmount();
