@@ -13,6 +13,7 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.setting.UnknownSetting;
 import dev.anvil.standalone.service.ServiceSettingsCheck;
+import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingSources;
 import dev.anvil.standalone.setting.SettingSources.Shown;
@@ -148,6 +149,12 @@ final class ConfigCommands {
                 return refuse(invalid.stream()
                         .map(failure -> String.valueOf(failure.getMessage()))
                         .toList());
+            }
+            String backupTo = KnownSetting.ANVIL_BACKUP_TO.name();
+            if (names.contains(backupTo)) {
+                BackupSettings.read(SettingSources.ofVariables(changed.values()))
+                        .place()
+                        .ifPresent(place -> BackupSettings.requireFolder(backupTo, place));
             }
             SettingsFile.update(folder(), change);
             Optional<SettingSources> running = SettingSources.ofRunningNode(folder());

@@ -145,6 +145,10 @@ public final class BackupCommands {
         int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
             InvalidSettingException.throwIf(keep < 1, "--keep", keep, "give at least 1");
             String address = requiredPlace(environment, "--to", to);
+            if (to != null) {
+                // A typing error must not count as a failed backup.
+                BackupSettings.requireFolder("--to", address);
+            }
             Backups.Created created = new Backups(environment).create(address, keep, output::line);
             created.warning().ifPresent(this::warn);
             output.show(

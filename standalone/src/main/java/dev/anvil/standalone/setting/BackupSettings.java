@@ -26,7 +26,11 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
         boolean off =
                 place.filter(setting -> setting.value().equals(UpSettings.OFF)).isPresent();
         Optional<String> parsed = place.filter(_ -> !off).map(setting -> parsePlace(setting.name(), setting.value()));
-        parsed.ifPresent(address -> requireNewFolderExists(address, sources));
+        // Only a new option is checked, because a backup disk that fails later must not prevent a start.
+        String name = KnownSetting.ANVIL_BACKUP_TO.name();
+        parsed.filter(address -> sources.options().containsKey(name)
+                        && !address.equals(sources.file().get(name)))
+                .ifPresent(address -> requireFolder("--backup-to", address));
         return new BackupSettings(
                 parsed,
                 off,
@@ -38,16 +42,13 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
                         .orElse(7));
     }
 
-    /** Only a new option is checked, because a backup disk that fails later must not prevent a start. */
-    private static void requireNewFolderExists(String place, SettingSources sources) {
-        KnownSetting setting = KnownSetting.ANVIL_BACKUP_TO;
-        boolean isNew = sources.options().containsKey(setting.name())
-                && !place.equals(sources.file().get(setting.name()));
+    /** Refuses a missing folder. A bucket is accepted without a request. */
+    public static void requireFolder(String setting, String place) {
         InvalidSettingException.throwIf(
-                isNew && place.startsWith("/") && !Files.isDirectory(Path.of(place)),
-                setting.option().orElseThrow(),
+                place.startsWith("/") && !Files.isDirectory(Path.of(place)),
+                setting,
                 place,
-                "this folder does not exist. Create it, or mount its disk");
+                "Anvil finds no folder there. Create it, mount its disk, or check its permissions");
     }
 
     /** Returns an absolute path, or a URL without a final slash. */

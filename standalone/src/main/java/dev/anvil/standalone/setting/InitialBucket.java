@@ -2,6 +2,7 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.model.BucketName;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.PointInTime;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +41,11 @@ public record InitialBucket(String name, boolean publicRead, boolean publicList)
         } catch (IllegalArgumentException e) {
             throw new InvalidSettingException(setting.name(), "'" + setting.value() + "'", FailureMessage.of(e));
         }
+        InvalidSettingException.throwIf(
+                name.contains(PointInTime.SEPARATOR),
+                setting.name(),
+                setting.value(),
+                "the name of a bucket cannot contain '" + PointInTime.SEPARATOR + "'");
         return switch (colon < 0 ? "private" : text.substring(colon + 1)) {
             // "none" and "download" are MinIO's names.
             case "private", "none" -> new InitialBucket(name, false, false);

@@ -174,7 +174,7 @@ class UpSettingsTest {
     void missingFolderForBackupsIsRefusedOnlyWhenItIsFirstGiven() throws IOException {
         Path backups = data.resolve("backups");
         String option = "--backup-to=" + backups;
-        assertThatThrownBy(() -> read(Map.of(), option)).hasMessageContainingAll("--backup-to", "does not exist");
+        assertThatThrownBy(() -> read(Map.of(), option)).hasMessageContainingAll("--backup-to", "no folder");
 
         Files.createDirectory(backups);
         UpSettings first = read(Map.of(), option);
@@ -214,6 +214,7 @@ class UpSettingsTest {
         "ANVIL_LOG_FORMAT, json, 'logstash, ecs or gelf'",
         "ANVIL_BUCKETS, photos:everybody, public-read",
         "ANVIL_BUCKETS, Bad_Name, invalid bucket name",
+        "ANVIL_BUCKETS, a--at-b, cannot contain",
         "JWT_SECRET, short, openssl rand -hex 32",
         "ANVIL_SECRET_ENCRYPTION_KEY, 1234, 64 hexadecimal digits",
         "ANVIL_CLUSTER_SECRET, short, openssl rand -hex 32",
