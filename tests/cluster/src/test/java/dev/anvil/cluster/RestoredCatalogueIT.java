@@ -92,7 +92,7 @@ class RestoredCatalogueIT {
             assertThat(suite.anvil("admin", "sweep", "resume", "--yes")
                             .succeeded()
                             .output())
-                    .contains("not halted");
+                    .contains("has resumed");
             assertThat(status(suite)).contains("\"halted\": false");
             assertThat(suite.anvil("admin", "audit").succeeded().output()).contains("sweep.resume");
             Waiting.until(
