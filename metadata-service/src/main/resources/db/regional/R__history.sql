@@ -209,7 +209,7 @@ begin
         perform count_evicted_losses(p_bucket, page);
     end if;
     freed_bytes := delete_history(p_bucket, page, false, p_reclaim_delay);
-    update bucket set history_from = newest,
+    update bucket set history_from = newest, history_truncated = true,
         shortened_for_space = case p_cause when 'SPACE' then newest else shortened_for_space end,
         shortened_for_quota = case p_cause when 'QUOTA' then newest else shortened_for_quota end
     where bucket_id = p_bucket and history_from < newest;

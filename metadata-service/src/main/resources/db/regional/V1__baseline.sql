@@ -53,6 +53,8 @@ create table bucket (
     history_retention interval,
     -- No row is missing for this time and later ones.
     history_from timestamptz not null default now(),
+    -- Whether rows were deleted, so that history_from is no longer the creation of the bucket.
+    history_truncated boolean not null default false,
     -- The value of history_from after rows were last deleted early: for lack of space, and because of a quota.
     shortened_for_space timestamptz,
     shortened_for_quota timestamptz,

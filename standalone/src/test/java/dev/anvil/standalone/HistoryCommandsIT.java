@@ -507,16 +507,29 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void missingSnapshotIsNotBlamedOnADeletedBucketOfTheSameName() {
+        create("reborn", Map.of("a", "1"));
+        delete("reborn", "a");
+        anvil("rb reborn");
+        create("reborn", Map.of());
+
+        assertThat(refused("restore reborn --to mistyped")).contains("no snapshot");
+    }
+
+    @Test
     void undoFailsIfThePeriodHasLostHistory() {
         create("evicted", Map.of("large", "x".repeat(100_000), "small", "1"));
         delete("evicted", "large");
         delete("evicted", "small");
-        String first = history("evicted").get("earliest").getAsString();
+        anvil("undo evicted/small --single-key --since 7d --keep-new --yes");
+        delete("evicted", "small");
         anvil("admin buckets update evicted --quota-bytes 50KB --yes");
         put("evicted", "later", "2");
         await().atMost(Duration.ofMinutes(2))
-                .until(() -> !history("evicted").get("earliest").getAsString().equals(first));
+                .until(() -> history("evicted").get("truncated").getAsBoolean());
 
+        assertThat(anvil("history evicted")).contains("deleted early");
+        assertThat(anvil("undo evicted --since 1h --keep-new --dry-run")).contains("no longer has the changes");
         assertThat(refused("undo evicted --since 1h --keep-new --yes")).contains("undone", "may be incomplete");
         assertThat(content("evicted")).containsOnlyKeys("small", "later");
 
@@ -588,8 +601,7 @@ class HistoryCommandsIT {
 
         delete("undeleted", "a");
         anvil("rb undeleted");
-        for (String command :
-                List.of("undelete undeleted/a", "undo undeleted --since 1h", "restore undeleted --to 1s")) {
+        for (String command : List.of("undelete undeleted/a", "undo undeleted", "restore undeleted --to 1s")) {
             assertThat(refused(command)).contains("bucket undelete undeleted");
         }
         assertThat(refused("undelete never-existed/a")).contains("unknown bucket");

@@ -172,6 +172,11 @@ public final class BucketHistoryCommand implements Callable<Integer> {
             table.row(
                     "can be restored to",
                     "any time since " + HistoryOutputFormatter.earliestTime(MessageTimes.instant(state.getEarliest())));
+            if (HistoryMessages.isShorterThanRetention(state)) {
+                table.row(
+                        "  not earlier",
+                        "older changes were deleted early, because of space, a quota or a shorter retention");
+            }
             for (UnreliablePeriod period : state.getUnreliablePeriodsList()) {
                 table.row(
                         "  except",

@@ -1,6 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.api.v1.UndoRequest;
@@ -20,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -43,13 +43,13 @@ final class HistoryCommandMixin {
         }
     }
 
-    /** Runs a command that brings objects back, and returns its exit code. Their bucket may be deleted too. */
-    int change(String bucket, ToIntFunction<GatewayConnection> change) {
+    /** Runs the calls of a command that brings objects back. Says how to get a deleted bucket back. */
+    <T> T withBucket(String bucket, Function<GatewayConnection, T> calls) {
         try (GatewayConnection server = open()) {
             try {
-                return change.applyAsInt(server);
+                return calls.apply(server);
             } catch (StatusRuntimeException e) {
-                if (RefusalReasonTrailer.reasonOf(e).equals("NO_SUCH_BUCKET") && isDeleted(server, bucket)) {
+                if (isNoSuchBucket(e) && isDeleted(server.history(), bucket)) {
                     throw new CommandFailure(
                             "the bucket " + bucket + " was deleted. To bring it back with its objects, run: "
                                     + command("bucket", "undelete", bucket),
@@ -60,17 +60,21 @@ final class HistoryCommandMixin {
         }
     }
 
-    private static boolean isDeleted(GatewayConnection server, String bucket) {
+    private static boolean isNoSuchBucket(StatusRuntimeException failure) {
+        return RefusalReasonTrailer.reasonOf(failure).equals("NO_SUCH_BUCKET");
+    }
+
+    /** A missing snapshot is refused for the same reason, and a new bucket can have the name of a deleted one. */
+    private static boolean isDeleted(HistoryServiceBlockingStub server, String bucket) {
+        boolean listed = false;
         try {
-            return server
-                    .history()
-                    .listDeletedBuckets(ListDeletedBucketsRequest.getDefaultInstance())
-                    .getBucketsList()
-                    .stream()
+            listed = server.listDeletedBuckets(ListDeletedBucketsRequest.getDefaultInstance()).getBucketsList().stream()
                     .anyMatch(deleted -> deleted.getName().equals(bucket));
-        } catch (StatusRuntimeException _) {
-            // The caller may not be allowed to list them, and gets the first refusal.
+            var _ = server.getHistory(
+                    GetHistoryRequest.newBuilder().setBucket(bucket).build());
             return false;
+        } catch (StatusRuntimeException e) {
+            return listed && isNoSuchBucket(e);
         }
     }
 

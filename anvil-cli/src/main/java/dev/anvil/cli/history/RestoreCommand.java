@@ -79,7 +79,7 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new CommandFailure("--single-key needs an object: write BUCKET/KEY");
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
-        return history.change(
+        return history.withBucket(
                 objects.bucket(),
                 server -> into == null ? restore(server.history(), objects) : restoreInto(server, objects, into));
     }

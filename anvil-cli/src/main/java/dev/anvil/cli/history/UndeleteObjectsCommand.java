@@ -67,7 +67,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         }
         ObjectSelection objects =
                 new ObjectSelection(location.bucket(), recursive ? location.folder() : location.key(), !recursive);
-        return history.change(objects.bucket(), server -> undelete(server.history(), objects));
+        return history.withBucket(objects.bucket(), server -> undelete(server.history(), objects));
     }
 
     private int undelete(HistoryServiceBlockingStub server, ObjectSelection objects) {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "Without --by and --since, it lists who has changed the bucket. Otherwise it shows what it will do, and"
                     + " asks. Objects that others have changed afterwards stay as they are. All other objects change"
                     + " at the same moment, and the undo can itself be undone. If the history no longer covers the whole"
-                    + " period, it undoes the rest and exits with 1.",
+                    + " period, it undoes the changes that are left, and then exits with 1.",
             "",
             "Examples:",
             "  anvil undo photos",
@@ -73,7 +73,8 @@ public final class UndoCommand implements Callable<Integer> {
             paramLabel = "WHEN",
             converter = PointInTimeConverter.class,
             description =
-                    "Only changes after this time (default: 24h ago). For example " + PointInTimeConverter.FORMS + ".")
+                    "Only changes after this time (default: 24h ago, or as long as the history is kept). For example "
+                            + PointInTimeConverter.FORMS + ".")
     private @Nullable PointInTime since;
 
     @Option(
@@ -109,13 +110,17 @@ public final class UndoCommand implements Callable<Integer> {
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
         if (by != null || since != null) {
-            return history.change(objects.bucket(), server -> undo(server.history(), objects));
+            return history.withBucket(objects.bucket(), server -> undo(server.history(), objects));
         }
         if (confirmed || keepNew || until != null) {
             throw new CommandFailure("nothing was changed: choose what to undo with --by or --since");
         }
-        ListBurstsResponse bursts = history.send(server -> server.listBursts(
-                ListBurstsRequest.newBuilder().setBucket(objects.bucket()).build()));
+        ListBurstsResponse bursts = history.withBucket(
+                objects.bucket(),
+                server -> server.history()
+                        .listBursts(ListBurstsRequest.newBuilder()
+                                .setBucket(objects.bucket())
+                                .build()));
         return history.show(bursts, () -> list(bursts.getBurstsList(), objects));
     }
 
@@ -159,9 +164,18 @@ public final class UndoCommand implements Callable<Integer> {
     }
 
     private int undo(HistoryServiceBlockingStub server, ObjectSelection objects) {
-        History state = server.getHistory(
-                GetHistoryRequest.newBuilder().setBucket(location.bucket()).build());
-        PointInTime first = beginning(state);
+        GetHistoryRequest ofBucket =
+                GetHistoryRequest.newBuilder().setBucket(location.bucket()).build();
+        History state = server.getHistory(ofBucket);
+        PointInTime requested = since != null
+                ? since
+                : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
+        PointInTime first = isBeforeHistory(requested, state)
+                ? new PointInTime.Time(MessageTimes.instant(state.getEarliest()))
+                : requested;
+        if (lacksChangesSince(requested, state)) {
+            history.print("warning: " + loss(state));
+        }
         // An undo for all authors must not take back what they do while the question waits for its answer.
         PointInTime last = until == null && by == null && !confirmed
                 ? new PointInTime.Time(MessageTimes.instant(state.getNow()))
@@ -190,13 +204,14 @@ public final class UndoCommand implements Callable<Integer> {
             throw new CommandFailure("nothing was changed, because these objects have later changes: undo those first,"
                     + " or restore the objects to an earlier time");
         } else if (summary.objects() == 0) {
-            throw new CommandFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
-                    + "` lists who has changed the bucket");
+            throw new CommandFailure("there is nothing to undo in the history: `"
+                    + history.command("undo", objects.bucket()) + "` lists who has changed the bucket");
         }
-        boolean incomplete = reachesDeletedHistory(state);
-        if (!confirmed && !Terminal.confirm(incomplete ? "Undo only these changes?" : "Undo these changes?")) {
+        if (!confirmed && !Terminal.confirm("Undo these changes?")) {
             throw new CommandFailure("nothing was changed: to undo these changes, repeat the command with --yes");
         }
+        // More history may have been deleted while the question waited for its answer.
+        History atStart = server.getHistory(ofBucket);
         BucketChange done = ChangeMixin.run(planned, objects.bucket());
         int status = ChangeMixin.report(
                 history,
@@ -205,10 +220,8 @@ public final class UndoCommand implements Callable<Integer> {
                 HistoryMessages.isOn(state),
                 "undone",
                 "nothing was undone" + HistoryOutputFormatter.skipped(done.getSkipped()));
-        if (incomplete) {
-            throw new CommandFailure("the undo may be incomplete, because the history of " + objects.bucket()
-                    + " no longer has the changes before " + HistoryOutputFormatter.point(first)
-                    + ". If there is an older snapshot, `anvil restore` can return to it");
+        if (lacksChangesSince(requested, atStart)) {
+            throw new CommandFailure("the undo may be incomplete, because " + loss(atStart));
         }
         return status;
     }
@@ -223,32 +236,21 @@ public final class UndoCommand implements Callable<Integer> {
                         + "\nto undo deletions and overwrites, but not uploads: " + history.undoCommand(keeping);
     }
 
-    /** Returns the time since which changes are undone, and says so if the history is shorter than requested. */
-    private PointInTime beginning(History state) {
-        Instant earliest = MessageTimes.instant(state.getEarliest());
-        if (beginsBeforeHistory(state)) {
-            history.print("the history of " + location.bucket() + " begins at " + HistoryOutputFormatter.time(earliest)
-                    + ", so earlier changes stay");
-            return new PointInTime.Time(earliest);
-        }
-        return requestedBeginning(state);
+    private String loss(History state) {
+        return "the history of " + location.bucket() + " no longer has the changes before "
+                + HistoryOutputFormatter.earliestTime(MessageTimes.instant(state.getEarliest()))
+                + ". If there is an older snapshot, `anvil restore` can return to it";
     }
 
-    private PointInTime requestedBeginning(History state) {
-        return since != null
-                ? since
-                : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
-    }
-
-    private boolean beginsBeforeHistory(History state) {
-        return requestedBeginning(state) instanceof PointInTime.Time(Instant time)
+    private static boolean isBeforeHistory(PointInTime point, History state) {
+        return point instanceof PointInTime.Time(Instant time)
                 && time.isBefore(MessageTimes.instant(state.getEarliest()));
     }
 
-    /** A young bucket has lost no history, and without --since a short retention only shortens the period. */
-    private boolean reachesDeletedHistory(History state) {
-        Instant expiredUntil = MessageTimes.instant(state.getNow()).minus(MessageTimes.duration(state.getRetention()));
-        boolean mayHaveExpired = MessageTimes.instant(state.getEarliest()).isBefore(expiredUntil);
-        return beginsBeforeHistory(state) && (state.getShortened() || (since != null && mayHaveExpired));
+    /** Without --since, the period is at most the retention, so changes that have expired are not missed. */
+    private boolean lacksChangesSince(PointInTime requested, History state) {
+        return state.getTruncated()
+                && isBeforeHistory(requested, state)
+                && (since != null || HistoryMessages.isShorterThanRetention(state));
     }
 }

@@ -59,8 +59,7 @@ public final class BucketHistoryStore {
     public History describe(BucketId bucket) {
         return database.statement(jdbc -> jdbc.sql("""
                                 select b.*, extract(epoch from history_retention)::bigint as seconds, now(), %s,
-                                    extract(epoch from max_history)::bigint as max_seconds,
-                                    history_from in (shortened_for_space, shortened_for_quota) as shortened
+                                    extract(epoch from max_history)::bigint as max_seconds
                                 from bucket b where bucket_id = ? and not closed""".formatted(MASS_DELETION_COLUMNS))
                         .param(bucket.value())
                         .query(this::history)
@@ -78,7 +77,7 @@ public final class BucketHistoryStore {
                 .setRetention(ProtoTimestamps.seconds(limit == null ? retention : Math.min(limit, retention)))
                 .setDefaultRetention(seconds == null)
                 .setEarliest(ProtoTimestamps.message(earliest))
-                .setShortened(row.getBoolean("shortened"))
+                .setTruncated(row.getBoolean("history_truncated"))
                 .setNow(MessageColumns.timestamp(row, "now"));
         if (deletion != null) {
             history.setMassDeletion(massDeletion(row));

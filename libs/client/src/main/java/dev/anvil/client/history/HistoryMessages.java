@@ -17,6 +17,14 @@ public final class HistoryMessages {
         return change.getAdded() + change.getReplaced() + change.getDeleted();
     }
 
+    /** Returns whether changes are gone that the present retention would keep. */
+    public static boolean isShorterThanRetention(History history) {
+        return history.getTruncated()
+                && MessageTimes.instant(history.getEarliest())
+                        .isAfter(MessageTimes.instant(history.getNow())
+                                .minus(MessageTimes.duration(history.getRetention())));
+    }
+
     public static boolean isVisible(BucketChange change) {
         return change.getState() == BucketChange.State.APPLYING || change.getState() == BucketChange.State.DONE;
     }
