@@ -17,7 +17,7 @@ public final class DeadDisk {
     private DeadDisk() {}
 
     public static boolean holds(DataFolder folder) {
-        return !Files.isSymbolicLink(folder.lock()) && fails(folder.lock());
+        return !Files.isRegularFile(folder.root()) && !Files.isSymbolicLink(folder.lock()) && fails(folder.lock());
     }
 
     /** Returns the instance, or the PostgreSQL servers that have outlived it. Returns nothing if the disk works. */

@@ -31,7 +31,7 @@ class OrdinaryWritesIT {
                 "name notifications",
                 // Only the history, snapshots and background work read them.
                 "history_retention history_from unreliable_times max_history max_lock expires target_id reserved_until",
-                "shortened_for_space shortened_for_quota",
+                "history_truncated shortened_for_space shortened_for_quota",
                 "earlier_mass_deletion earlier_mass_deletion_objects",
                 "mass_deletion mass_deletion_until mass_deletion_objects mass_deletion_checked mass_deletion_cleared");
     }
