@@ -73,8 +73,7 @@ public final class UndoCommand implements Callable<Integer> {
             paramLabel = "WHEN",
             converter = PointInTimeConverter.class,
             description =
-                    "Only changes after this time (default: 24h ago, or as long as the history is kept). For example "
-                            + PointInTimeConverter.FORMS + ".")
+                    "Only changes after this time (default: 24h ago). For example " + PointInTimeConverter.FORMS + ".")
     private @Nullable PointInTime since;
 
     @Option(
@@ -247,7 +246,7 @@ public final class UndoCommand implements Callable<Integer> {
                 && time.isBefore(MessageTimes.instant(state.getEarliest()));
     }
 
-    /** Without --since, the period is at most the retention, so changes that have expired are not missed. */
+    /** With a retention below the default period, expired changes would otherwise fail every undo without --since. */
     private boolean lacksChangesSince(PointInTime requested, History state) {
         return state.getTruncated()
                 && isBeforeHistory(requested, state)
