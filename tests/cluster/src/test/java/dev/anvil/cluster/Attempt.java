@@ -82,7 +82,7 @@ final class Attempt {
     private final String site;
     private final Map<String, String> values = new ConcurrentHashMap<>();
     private final LongSupplier clock;
-    private final long began;
+    private volatile long began;
     private volatile long ended = NEVER;
     private volatile Outcome outcome = Outcome.UNKNOWN;
     private volatile Target target;
@@ -127,8 +127,13 @@ final class Attempt {
         return deletion.with(CONTENT, ABSENT).with(PURGE, ANY);
     }
 
-    /** Another attempt has the same content, so it is unknown which version belongs to which of them. */
-    void makeAmbiguous() {
+    /**
+     * Other attempts may have the same content, so it is unknown which version belongs to which of them.
+     *
+     * @param firstBegan when the first of the others began. The version that this attempt is given may be that old
+     */
+    void makeAmbiguous(long firstBegan) {
+        began = Math.min(began, firstBegan);
         forget();
         values.replaceAll((property, value) -> property.equals(CONTENT) ? value : ANY);
     }

@@ -142,14 +142,17 @@ final class History {
 
     private void findAmbiguousCreations() {
         List<Attempt> creations = withUnknownVersion().toList();
+        Map<Attempt, Long> firstOfOthers = new LinkedHashMap<>();
         for (Attempt one : creations) {
-            if (creations.stream()
-                    .anyMatch(other -> other != one
+            creations.stream()
+                    .filter(other -> other != one
                             && other.target().equals(one.target())
-                            && isValue(other, CONTENT, one.value(CONTENT)))) {
-                one.makeAmbiguous();
-            }
+                            && isValue(other, CONTENT, one.value(CONTENT)))
+                    .mapToLong(Attempt::began)
+                    .min()
+                    .ifPresent(began -> firstOfOthers.put(one, began));
         }
+        firstOfOthers.forEach(Attempt::makeAmbiguous);
     }
 
     /** Finds the versions whose ids are in no answer. The oldest one belongs to the earliest possible request. */

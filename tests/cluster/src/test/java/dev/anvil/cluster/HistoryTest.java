@@ -170,6 +170,21 @@ class HistoryTest {
     }
 
     @Test
+    void restoredVersionMayBelongToAnEarlierRequestWithoutAnswer() {
+        Target unknown = Target.unknownVersion("bucket", "key");
+        history.begin("a", unknown).with(CONTENT, Attempt.ANY).end(Outcome.UNKNOWN);
+        change("a", LATER, CONTENT, "1");
+        change("a", unknown, CONTENT, "0");
+
+        assertThat(contradictions(state(
+                        "a",
+                        found(VERSION.withVersion("v3"), CONTENT, "0"),
+                        found(LATER, CONTENT, "1"),
+                        found(VERSION, CONTENT, "0"))))
+                .isEmpty();
+    }
+
+    @Test
     void purgeDeletesEarlierVersionsAndNoLaterOnes() {
         change("a", VERSION, CONTENT, "0");
         change("a", Target.unknownVersion("bucket", "key"), Attempt.PURGE, Attempt.ANY);
