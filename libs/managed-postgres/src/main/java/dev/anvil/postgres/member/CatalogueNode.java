@@ -77,6 +77,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     /** A large catalogue takes hours to copy. The start then continues, and the status shows what is missing. */
     private static final Duration MAX_WAIT_FOR_COPY = Duration.ofMinutes(1);
 
+    /** A caller needs one interval to connect and another one to call. The rest is a margin. */
+    private static final Duration WAIT_FOR_CALLERS = INTERVAL.multipliedBy(4);
+
     /** One for each address at most. A virtual thread would wait behind the requests of a busy node. */
     private static final Executor CALLERS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("catalogue-call").factory());
@@ -157,6 +160,14 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     void setRosterBeforeStart(Roster before) {
         failover.setRosterBeforeStart(before);
+    }
+
+    /**
+     * Gives other nodes time to reveal that a single member is an old image, before clients can write to it. It cannot
+     * ask them, because the image may be from a time when it knew no other node.
+     */
+    void awaitCallers() throws InterruptedException {
+        boolean _ = await(WAIT_FOR_CALLERS, () -> roster().hasFailover());
     }
 
     private void acceptSessions() throws IOException {

@@ -83,6 +83,15 @@ public final class CatalogueNodeStart {
             saved.map(MemberFolder.Saved::roster).ifPresent(node::setRosterBeforeStart);
         }
         service.serve(node);
+        if (saved.filter(MemberFolder.Saved::isSingle).isPresent()) {
+            try {
+                node.awaitCallers();
+            } catch (InterruptedException e) {
+                try (node) {
+                    throw e;
+                }
+            }
+        }
         return node;
     }
 

@@ -156,6 +156,24 @@ class MemberOperationsIT {
     }
 
     @Test
+    void anImageOfTheFirstNodeLearnsOfTheClusterEvenIfItStartsAtOnce() throws Exception {
+        TestNode first = join();
+        first.close();
+        Callable<TestNode> restore = first.takeImage();
+        first.start();
+        TestNode second = join();
+        TestNode third = join();
+        awaitThreeMembers();
+        first.close();
+        third.close();
+        await().atMost(LIMIT).until(() -> !second.node().isReplicated());
+
+        restore.call().startAlone();
+
+        assertThat(first.node().roster().hasFailover()).isTrue();
+    }
+
+    @Test
     void theSecondNodeFollowsARecoveredFirstOne() throws Exception {
         TestNode first = join();
         TestNode second = join();

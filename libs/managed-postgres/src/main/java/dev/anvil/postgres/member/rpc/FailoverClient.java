@@ -78,6 +78,8 @@ public final class FailoverClient implements AutoCloseable {
     public MemberStatus exchange(String address, MemberStatus own) throws IOException {
         Link link = link(address);
         boolean wasConnected = link.calls().getState(false) == ConnectivityState.READY;
+        // With gRPC's backoff, a node that returns could finish its start between two attempts to connect.
+        prepare(link.calls());
         try {
             MemberStatus answer = status(stub(address).exchangeStatus(message(own)));
             // The handshake should not be a part of the pause, if this node becomes the primary.
