@@ -90,16 +90,26 @@ public final class ServiceConfiguration {
                 .concurrently(membership);
     }
 
+    /** Neither clients nor the worker may use the catalogue before other nodes could have said that it is outdated. */
     @Bean
-    InstancePart<AutoCloseable> gcWorker(InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata) {
-        return part(StartPhase.GC_WORKER, GC_WORKER, () -> properties.worker(addresses(services.metadata())))
-                .concurrently(membership, metadata);
+    InstancePart<Step> callers(InstancePart<InstanceDatabases> databases) {
+        return InstancePart.step(
+                        StartPhase.METADATA, "callers", () -> databases.await().awaitCallers())
+                .concurrently(databases);
     }
 
     @Bean
-    InstancePart<AutoCloseable> gateway(InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata) {
+    InstancePart<AutoCloseable> gcWorker(
+            InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata, InstancePart<Step> callers) {
+        return part(StartPhase.GC_WORKER, GC_WORKER, () -> properties.worker(addresses(services.metadata())))
+                .concurrently(membership, metadata, callers);
+    }
+
+    @Bean
+    InstancePart<AutoCloseable> gateway(
+            InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata, InstancePart<Step> callers) {
         return part(StartPhase.GATEWAY, GATEWAY, () -> properties.gateway(addresses(services.metadata())))
-                .concurrently(membership, metadata);
+                .concurrently(membership, metadata, callers);
     }
 
     /** Other nodes can use the port of this node from the moment when all services run until the first one stops. */

@@ -196,6 +196,13 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
                 .orElse(!options.seeds().isEmpty());
     }
 
+    /** See {@link CatalogueNode#awaitCallers}. */
+    public void awaitCallers() throws InterruptedException {
+        if (state instanceof Shared shared) {
+            shared.node().awaitCallers();
+        }
+    }
+
     /** See {@link CatalogueNode#completeStart}. */
     public void awaitMembers(Supplier<ClusterView> view) throws InterruptedException {
         if (state instanceof Shared shared) {

@@ -110,6 +110,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private volatile Supplier<ClusterView> view = () -> ClusterView.EMPTY;
     private volatile @Nullable LoopbackPort sessions;
     private volatile boolean starting = true;
+    private volatile boolean mayBeOldImage;
     private volatile boolean caughtUp;
     private volatile boolean closed;
 
@@ -162,12 +163,16 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         failover.setRosterBeforeStart(before);
     }
 
+    void setMayBeOldImage(boolean may) {
+        mayBeOldImage = may;
+    }
+
     /**
      * Gives other nodes time to reveal that a single member is an old image, before clients can write to it. It cannot
-     * ask them, because the image may be from a time when it knew no other node.
+     * ask them, because the image may be from a time when it knew no other node. Its port must be open.
      */
-    void awaitCallers() throws InterruptedException {
-        boolean _ = await(WAIT_FOR_CALLERS, () -> roster().hasFailover());
+    public void awaitCallers() throws InterruptedException {
+        boolean _ = await(WAIT_FOR_CALLERS, () -> !mayBeOldImage || roster().hasFailover());
     }
 
     private void acceptSessions() throws IOException {

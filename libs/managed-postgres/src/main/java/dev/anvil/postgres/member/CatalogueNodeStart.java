@@ -77,21 +77,15 @@ public final class CatalogueNodeStart {
             if (saved.isPresent() && saved.get().roster().wasDissolved()) {
                 endMembership(options, single);
             }
+            // A store that has only run without a network has databases, but no roster.
+            boolean hasRun = EmbeddedPostgres.hasDatabases(options.folder().postgres());
             SinglePrimary primary = single.run();
             node = new CatalogueNode(
                     options, beginGeneration(options, folder, primary), password, Optional.of(primary), single);
             saved.map(MemberFolder.Saved::roster).ifPresent(node::setRosterBeforeStart);
+            node.setMayBeOldImage(hasRun);
         }
         service.serve(node);
-        if (saved.filter(MemberFolder.Saved::isSingle).isPresent()) {
-            try {
-                node.awaitCallers();
-            } catch (InterruptedException e) {
-                try (node) {
-                    throw e;
-                }
-            }
-        }
         return node;
     }
 

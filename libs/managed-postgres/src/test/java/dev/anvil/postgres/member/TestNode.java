@@ -110,6 +110,7 @@ final class TestNode implements AutoCloseable {
         node = new CatalogueNodeStart(options, service).start(new TestSecrets(PASSWORD, ""), this::startSingle);
         started.push(node());
         if (startsServices) {
+            node().awaitCallers();
             startServices();
         }
         return this;

@@ -78,7 +78,7 @@ public final class FailoverClient implements AutoCloseable {
     public MemberStatus exchange(String address, MemberStatus own) throws IOException {
         Link link = link(address);
         boolean wasConnected = link.calls().getState(false) == ConnectivityState.READY;
-        // With gRPC's backoff, a node that returns could finish its start between two attempts to connect.
+        // The channel keeps gRPC's backoff for five seconds after a connection. A node can restart in that time.
         prepare(link.calls());
         try {
             MemberStatus answer = status(stub(address).exchangeStatus(message(own)));
