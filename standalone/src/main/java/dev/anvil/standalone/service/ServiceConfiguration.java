@@ -32,9 +32,9 @@ import org.springframework.context.annotation.Configuration;
 /**
  * The five services as parts of the instance. Each starts as soon as the services that it needs are available:
  * <pre>
- *   membership ───────────────┬── storage-node
- *                             ├── gateway, gc-worker
- *   databases ─── metadata ───┘
+ *   membership ───────────────────────────┬── storage-node
+ *                                         ├── gateway, gc-worker
+ *   databases ─── callers ─── metadata ───┘
  * </pre>
  */
 @Configuration(proxyBeanMethods = false)
@@ -67,13 +67,21 @@ public final class ServiceConfiguration {
         return part(StartPhase.MEMBERSHIP, MEMBERSHIP, properties::membership).concurrently();
     }
 
+    /** Other nodes may say that the catalogue is outdated, through the port that an earlier phase has opened. */
     @Bean
-    InstancePart<AutoCloseable> metadata(InstancePart<InstanceDatabases> databases) {
+    InstancePart<Step> callers(InstancePart<InstanceDatabases> databases) {
+        return InstancePart.step(
+                        StartPhase.METADATA, "callers", () -> databases.await().awaitCallers())
+                .concurrently(databases);
+    }
+
+    @Bean
+    InstancePart<AutoCloseable> metadata(InstancePart<InstanceDatabases> databases, InstancePart<Step> callers) {
         return part(
                         StartPhase.METADATA,
                         METADATA,
                         () -> properties.metadata(databases.await().urls()))
-                .concurrently(databases);
+                .concurrently(callers);
     }
 
     /** The metadata service does not wait for membership, so it learns that address after its start. */
@@ -90,26 +98,16 @@ public final class ServiceConfiguration {
                 .concurrently(membership);
     }
 
-    /** Neither clients nor the worker may use the catalogue before other nodes could have said that it is outdated. */
     @Bean
-    InstancePart<Step> callers(InstancePart<InstanceDatabases> databases) {
-        return InstancePart.step(
-                        StartPhase.METADATA, "callers", () -> databases.await().awaitCallers())
-                .concurrently(databases);
-    }
-
-    @Bean
-    InstancePart<AutoCloseable> gcWorker(
-            InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata, InstancePart<Step> callers) {
+    InstancePart<AutoCloseable> gcWorker(InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata) {
         return part(StartPhase.GC_WORKER, GC_WORKER, () -> properties.worker(addresses(services.metadata())))
-                .concurrently(membership, metadata, callers);
+                .concurrently(membership, metadata);
     }
 
     @Bean
-    InstancePart<AutoCloseable> gateway(
-            InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata, InstancePart<Step> callers) {
+    InstancePart<AutoCloseable> gateway(InstancePart<AutoCloseable> membership, InstancePart<AutoCloseable> metadata) {
         return part(StartPhase.GATEWAY, GATEWAY, () -> properties.gateway(addresses(services.metadata())))
-                .concurrently(membership, metadata, callers);
+                .concurrently(membership, metadata);
     }
 
     /** Other nodes can use the port of this node from the moment when all services run until the first one stops. */
