@@ -454,6 +454,7 @@ final class DriveOpener implements AutoCloseable {
                 return drive;
             }
             open.get().drive().rebuildReason().ifPresent(reason -> LOG.warn("Index rebuilt: {}: {}", folder, reason));
+            open.get().drive().damageAtStart().forEach(damage -> LOG.warn("Damaged segment: {}: {}", folder, damage));
             DriveStatus status = open.get().drive().status();
             status.warnings().forEach(warning -> LOG.warn("Drive warning: {} in {}: {}", id, folder, warning));
             LOG.info("Drive opened: {} in {}, {} shards", id, folder, status.shards());

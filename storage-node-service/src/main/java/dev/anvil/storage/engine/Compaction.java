@@ -122,7 +122,7 @@ final class Compaction {
     private Optional<Segment> selectVictim() {
         CompactionThreshold.ToleratedDeadSpace tolerance = tolerance();
         // A full drive gets no writes that would complete its active segment, which may hold all of its dead space.
-        completeActiveIf(tolerance::isExceededByActive);
+        completeActiveIf(active -> tolerance.isExceededByActive(active) || active.is(Segment.Flag.COMPACT_SOON));
         return locked(() -> {
             Set<Integer> inUse = openShards.segmentsInUse();
             Predicate<Segment> eligible =
@@ -160,7 +160,7 @@ final class Compaction {
     }
 
     private void compact(Segment victim) {
-        // The units of aborted shards count as live until this commit, and must not be copied.
+        // The units of deleted shards count as live until this commit, and need not be copied.
         commits.commit();
         Optional<List<ShardRecord>> live = contents.liveRecords(victim, pacer::proceed);
         if (live.isEmpty() || (victim.is(Segment.Flag.FRAGMENTED) && !loadIntoCache(victim, live.get()))) {

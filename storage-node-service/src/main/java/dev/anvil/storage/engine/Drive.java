@@ -19,12 +19,10 @@ import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordType;
-import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,12 +51,6 @@ public final class Drive implements AutoCloseable {
     /** The minimum delay before a scrub, so that it does not compete with the reads after a start. */
     private static final Duration MIN_SCRUB_DELAY = Duration.ofSeconds(10);
 
-    /**
-     * How long segments stay {@linkplain Segment.Flag#HELD held}. By then their shards are repaired, or an operator has
-     * had the time to fix the cause of the read errors and to restart the node.
-     */
-    private static final Duration HOLD_TIME = Duration.ofDays(7);
-
     /** This part of a drive is about twice the largest headroom, below which writes cost history (ADR 67). */
     private static final int LOW_SPACE_DIVISOR = 25;
 
@@ -84,7 +76,9 @@ public final class Drive implements AutoCloseable {
     private final ShardReader reader;
     private final Compaction compaction;
     private final Wiper wiper;
-    private final List<String> warnings;
+    private final HeldSegments held;
+    private final List<String> damageAtStart;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final Quarantine quarantine = new Quarantine();
     private final InstantSource clock;
     private final Scrub scrub;
@@ -114,7 +108,6 @@ public final class Drive implements AutoCloseable {
     private @Nullable Thread scrubber;
     private @Nullable Thread checkpointer;
     private Optional<String> rebuildReason = Optional.empty();
-    private Instant heldUntil;
     private volatile long usableBytes;
     private volatile long totalBytes;
 
@@ -147,14 +140,16 @@ public final class Drive implements AutoCloseable {
         DriveListing listing = DriveListing.of(directory);
         spares.adopt(listing.others(), readErrors);
         SegmentFiles files = new SegmentFiles(directory);
-        log = new SegmentLog(directory, superblock.drive(), settings, random, spares, segments, files);
-        WipeCheckpoint wiped = new WipeCheckpoint(directory, listing.others());
+        StoredNumber newest = StoredNumber.newest(directory, listing.others());
+        log = new SegmentLog(directory, superblock.drive(), settings, random, spares, segments, files, newest);
+        StoredNumber wiped = StoredNumber.wiped(directory, listing.others());
         store = directory.openIndex(superblock.drive());
         index = new ShardIndex(store, segments, health);
+        held = new HeldSegments(directory, index, readErrors, clock);
         ShardIndexRecovery recovery = new ShardIndexRecovery(
-                directory, superblock.drive(), segments, index, quarantine, readErrors, wiped, progress);
+                directory, superblock.drive(), segments, index, held, readErrors, wiped, progress);
         try {
-            warnings = new CopyOnWriteArrayList<>(recovery.run(listing.segments()));
+            damageAtStart = recovery.run(listing.segments());
             measureSpace();
         } catch (IOException | RuntimeException | Error e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.
@@ -162,8 +157,7 @@ public final class Drive implements AutoCloseable {
             throw e;
         }
         // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
-        log.reserveNumber(Math.max(index.totals().lastSegment, wiped.segment() - 1));
-        heldUntil = clock.instant().plus(HOLD_TIME);
+        log.reserveNumber(Math.max(index.totals().lastSegment, wiped.value() - 1));
         // A sync costs a rotating disk as much time as several megabytes.
         long syncEveryBytes = directory.isRotating() ? 8 * settings.syncEveryBytes() : settings.syncEveryBytes();
         commits = new GroupCommit(log, index, health, lock, syncEveryBytes);
@@ -184,7 +178,7 @@ public final class Drive implements AutoCloseable {
         contents = new SegmentContents(log, index, records, lock);
         scrub = newScrub(scrubEvery, Scrub.DAILY_BYTES, this::isOpen);
         wiper = new Wiper(
-                directory, log, segments, index, commits, health, spares, wiped, readErrors, lock, clock, pacer);
+                directory, log, segments, index, commits, health, spares, wiped, held, readErrors, lock, clock, pacer);
         compaction = new Compaction(
                 segments,
                 contents,
@@ -299,6 +293,11 @@ public final class Drive implements AutoCloseable {
     /** Returns why the existing index was rejected when the drive was opened, if it was. */
     public Optional<String> rebuildReason() {
         return rebuildReason;
+    }
+
+    /** Describes the damaged segments that were found when the drive was opened. */
+    public List<String> damageAtStart() {
+        return damageAtStart;
     }
 
     /** Callers charge their reads, writes and deletions to it. The drive charges only its own background work. */
@@ -433,7 +432,7 @@ public final class Drive implements AutoCloseable {
         return runWrite(lock, () -> deletion.delete(shards));
     }
 
-    /** The number of units of a sealed shard. */
+    /** The number of units of a shard, or the highest possible number if the shard has lost its seal. */
     public int units(ShardId shard) {
         return executor.read(() -> reader.units(shard));
     }
@@ -448,6 +447,7 @@ public final class Drive implements AutoCloseable {
         return executor.read(() -> reader.read(shard, stripe, end, urgency, buffers));
     }
 
+    /** Returns whether the shard is sealed and has all of its units. */
     public boolean contains(ShardId shard) {
         return executor.read(() -> index.contains(shard));
     }
@@ -461,7 +461,7 @@ public final class Drive implements AutoCloseable {
     }
 
     /**
-     * Returns a page of sealed shards ordered by id. A shard that exists during the whole listing is returned exactly
+     * Returns a page of stored shards ordered by id, including the incomplete ones that a start has kept. A shard that exists during the whole listing is returned exactly
      * once.
      *
      * @param after the last shard of the previous page
@@ -470,14 +470,14 @@ public final class Drive implements AutoCloseable {
         return executor.read(() -> index.page(after.orElse(null), limit));
     }
 
-    /** Summarizes the first sealed shards whose ids have a time in a range, which excludes its end. */
+    /** Summarizes the first stored shards whose ids have a time in a range, which excludes its end. */
     public ShardSummary summarize(long fromMillis, long untilMillis, long limit) {
         return executor.read(() -> {
             ShardSummary[] summary = {ShardSummary.EMPTY};
             index.forEachShard(ShardId.lastBefore(fromMillis).orElse(null), shard -> {
                 boolean isInRange = shard.id().createdAt().toEpochMilli() < untilMillis;
-                if (isInRange && shard.isSealed()) {
-                    summary[0] = summary[0].plus(shard.id(), !quarantine.contains(shard.id()));
+                if (isInRange && shard.isStored()) {
+                    summary[0] = summary[0].plus(shard.id(), shard.isSealed() && !quarantine.contains(shard.id()));
                 }
                 return isInRange && summary[0].count() < limit;
             });
@@ -485,7 +485,7 @@ public final class Drive implements AutoCloseable {
         });
     }
 
-    /** Returns the shards that are missing or corrupt. */
+    /** Returns the shards that are missing, incomplete or corrupt. */
     public List<ShardId> missing(Collection<ShardId> shards) {
         Set<ShardId> sealed = sealedAmong(shards);
         return shards.stream()
@@ -623,6 +623,7 @@ public final class Drive implements AutoCloseable {
 
     private List<String> currentWarnings() {
         List<String> all = new ArrayList<>(warnings);
+        all.addAll(held.warnings());
         checkpointStall.warning("the checkpoint of the index").ifPresent(all::add);
         preparationStall.warning("the preparation of a file").ifPresent(all::add);
         scrub.warning().ifPresent(all::add);
@@ -659,6 +660,7 @@ public final class Drive implements AutoCloseable {
         join(scrubber);
         join(syncer);
         executor.close();
+        discardOpenShards();
         commits.commit();
         boolean worked = !health.isFailed();
         // Clients may still be writing. They must neither wait for a sync nor begin another segment.
@@ -675,6 +677,20 @@ public final class Drive implements AutoCloseable {
             if (worked) {
                 index.checkpoint();
             }
+        }
+    }
+
+    /** Otherwise the next start would keep them for the sweep. */
+    private void discardOpenShards() {
+        lock.lock();
+        try {
+            openShards.abortAll();
+            deletion.deleteAborted();
+        } catch (DriveFailed _) {
+            // The failure is recorded, and a failed drive writes nothing.
+            return;
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -723,7 +739,6 @@ public final class Drive implements AutoCloseable {
             maintainSuperblock();
             deleteSparesWhenSpaceIsLow();
             expireIdleShardsAndHolds();
-            // No caller waits for aborts, so they may not have reached the index yet.
             commits.commit();
             boolean moreToDrop = compaction.dropDeadSegments();
             measureSpace();
@@ -754,17 +769,14 @@ public final class Drive implements AutoCloseable {
         lock.lock();
         try {
             openShards.expireIdle();
+            deletion.deleteAborted();
         } finally {
             lock.unlock();
         }
-        if (clock.instant().isAfter(heldUntil)) {
-            index.update(update -> segments.all().stream()
-                    .filter(segment -> segment.is(Segment.Flag.HELD))
-                    .forEach(segment -> {
-                        update.set(segment, Segment.Flag.HELD, false);
-                        update.set(segment, Segment.Flag.COMPACT_SOON, true);
-                    }));
-            heldUntil = Instant.MAX;
+        try {
+            held.releaseOne();
+        } catch (IOException e) {
+            throw health.fail("reading a damaged segment", e);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param scrubbed end of the last complete scrub; the epoch if there was none
  * @param wipedUntil shards that were deleted before this time have left the files; the epoch if that is not known yet
  * @param failure why the drive accepts no writes; empty if it works
- * @param warnings what could not be read when the drive was opened
+ * @param warnings problems that need an operator, although the drive works
  */
 public record DriveStatus(
         long shards,

@@ -33,7 +33,7 @@ final class IndexTotals {
     /** Adds a shard with the sign 1, and subtracts it with -1. */
     void count(IndexedShard shard, int sign) {
         newestId = Math.max(newestId, shard.id().value().getMostSignificantBits());
-        if (shard.isSealed()) {
+        if (shard.isStored()) {
             shards += sign;
             payloadBytes += sign * shard.length();
         } else if (shard.isDeleted()) {

@@ -54,7 +54,6 @@ final class IndexUpdate {
         switch (event) {
             case LogEvent.SegmentBegun(Segment segment) -> advance(segment, RecordHeader.SIZE);
             case LogEvent.RecordAppended(Segment segment, SegmentEntry entry) -> add(segment, entry, true);
-            case LogEvent.ShardAborted(ShardId shard) -> abort(shard, true);
         }
     }
 
@@ -82,13 +81,9 @@ final class IndexUpdate {
         advance(segment, entry.end());
     }
 
-    /** Lets the records of an incomplete shard die. */
-    void abort(ShardId id, boolean wipe) {
-        IndexedShard shard = shard(id);
-        if (shard.isIncomplete()) {
-            clear(shard, wipe);
-            shard.segmentsWithDeadRecords().clear();
-        }
+    /** Notes that an incomplete shard has no writer, and stays until it is deleted. */
+    void keep(ShardId id) {
+        shard(id).keep();
     }
 
     /** Notes that all records of a segment before this offset have been added. */

@@ -14,7 +14,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A private copy of what the index knows about a shard, which is unknown, incomplete, sealed or deleted.
+ * A private copy of what the index knows about a shard, which is unknown, incomplete, sealed or deleted. An
+ * incomplete shard is being written, unless a start has found and <i>kept</i> it.
  *
  * <p>Each row is a page with the locations of 64 units, so the cost of a read or a move does not depend on the length
  * of the shard. Locations are stored as extents: a first record, and the number of adjacent records of that size. The
@@ -24,6 +25,8 @@ final class IndexedShard {
     private static final int PAGE_UNITS = 64;
     private static final int FIELDS = 7;
     private static final int MAX_NUMBER_BYTES = 9;
+    private static final int HAS_SEAL = 1;
+    private static final int KEPT = 2;
     private static final byte[] NO_ROW = {};
     private static final byte[] MARK = {1};
 
@@ -39,6 +42,7 @@ final class IndexedShard {
     private final boolean wasIncomplete;
 
     private boolean hasSeal;
+    private boolean kept;
     private long length;
     private int units;
     private int presentUnits;
@@ -50,7 +54,9 @@ final class IndexedShard {
         this.rows = rows;
         wasStored = firstPage != null;
         ByteBuffer row = ByteBuffer.wrap(firstPage == null ? new byte[FIELDS] : firstPage);
-        hasSeal = readNumber(row) == 1;
+        long flags = readNumber(row);
+        hasSeal = (flags & HAS_SEAL) != 0;
+        kept = (flags & KEPT) != 0;
         length = readNumber(row);
         units = (int) readNumber(row);
         presentUnits = (int) readNumber(row);
@@ -72,6 +78,15 @@ final class IndexedShard {
         return hasSeal && presentUnits == units;
     }
 
+    /** Returns whether the shard is listed, read and deleted on request, although it may lack units. */
+    boolean isStored() {
+        return kept || isSealed();
+    }
+
+    void keep() {
+        kept = true;
+    }
+
     boolean isIncomplete() {
         return hasSeal ? presentUnits < units : presentUnits > 0;
     }
@@ -90,6 +105,7 @@ final class IndexedShard {
         return units;
     }
 
+    /** Returns 0 if there is no seal. */
     long length() {
         return length;
     }
@@ -154,6 +170,7 @@ final class IndexedShard {
     /** The slots of all units must be empty. */
     void reset() {
         hasSeal = false;
+        kept = false;
         units = 0;
         length = 0;
     }
@@ -181,7 +198,7 @@ final class IndexedShard {
         ByteBuffer row =
                 ByteBuffer.allocate(MAX_NUMBER_BYTES * (FIELDS + segmentsWithDeadRecords.size() + 2 * page.length));
         if (number == 0) {
-            writeNumber(row, hasSeal ? 1 : 0);
+            writeNumber(row, (hasSeal ? HAS_SEAL : 0) | (kept && isIncomplete() ? KEPT : 0));
             writeNumber(row, length);
             writeNumber(row, units);
             writeNumber(row, presentUnits);

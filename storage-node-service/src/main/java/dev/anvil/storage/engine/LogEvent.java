@@ -1,6 +1,5 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.storage.engine.segment.SegmentEntry;
 
@@ -9,7 +8,4 @@ sealed interface LogEvent {
     record SegmentBegun(Segment segment) implements LogEvent {}
 
     record RecordAppended(Segment segment, SegmentEntry entry) implements LogEvent {}
-
-    /** An abort has no record, because a start aborts all incomplete shards anyway. */
-    record ShardAborted(ShardId shard) implements LogEvent {}
 }

@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +23,12 @@ import org.jspecify.annotations.Nullable;
  * The shards that are being written. Requires the drive's lock.
  * <pre>
  * (nothing) -- first unit --> open -- seal --> sealing -- group commit --> sealed, in the index
- *                              `-- abort, failure, idle for too long, restart --> (nothing)
+ *                              |-- abort, failure, idle for too long --> aborted -- maintenance --> deleted
+ *                              `-- crash --> kept, until the sweep deletes it
  * </pre>
+ *
+ * <p>An aborted shard gets the record of a deletion, so that no later start takes its units for those of a damaged
+ * shard. The abort itself does not wait for the disk.
  */
 final class OpenShards {
     private final SegmentLog log;
@@ -33,6 +39,8 @@ final class OpenShards {
     private final InstantSource clock;
     /** Concurrent only so that shards can be counted and abandoned without the lock. */
     private final Map<ShardId, OpenShard> open = new ConcurrentHashMap<>();
+
+    private final Set<ShardId> aborted = new LinkedHashSet<>();
 
     private @Nullable ShardId lastLongShard;
 
@@ -87,9 +95,27 @@ final class OpenShards {
         if (target != null && !target.isSealing()) {
             open.remove(shard);
             if (target.units() > 0) {
-                log.noteAbort(shard);
+                aborted.add(shard);
             }
         }
+    }
+
+    void abortAll() {
+        open.keySet().forEach(this::abort);
+    }
+
+    /** Returns the aborted shards whose deletion is not durable yet. */
+    List<ShardId> aborted() {
+        return List.copyOf(aborted);
+    }
+
+    boolean isAborted(ShardId shard) {
+        return aborted.contains(shard);
+    }
+
+    /** Called when the deletion of a shard is in the index. */
+    void forget(ShardId shard) {
+        aborted.remove(shard);
     }
 
     /** Lets the next call of {@link #expireIdle()} abort the shard. Needs no lock. */
@@ -144,11 +170,11 @@ final class OpenShards {
     private OpenShard begin(ShardId shard) {
         // Ids grow with time, so this hardly ever reads the disk.
         IndexedShard known = index.find(shard);
-        if (known.isDeleted()) {
+        if (known.isDeleted() || aborted.contains(shard)) {
             // Compaction may copy the deletion behind the new records, where it would delete them.
-            throw new ShardRefused(shard, "was deleted, and its id cannot be used again");
+            throw new ShardRefused(shard, "was deleted or aborted, and its id cannot be used again");
         }
-        if (known.isSealed()) {
+        if (known.isStored()) {
             throw new ShardRefused(shard, "is already sealed");
         }
         if (open.size() >= settings.maxOpenShards()) {

@@ -1,7 +1,9 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.SegmentFiles.SharedFile;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
+import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordLocation;
@@ -62,12 +64,34 @@ final class RecordReader {
     StoredRecord readUncached(Segment segment, ShardRecord wanted, UncachedBlocks blocks, ReadBufferAllocator buffers) {
         ByteBuffer record = buffers.take(wanted.size());
         try {
-            return blocks.tryRead(RecordLocation.unpack(wanted.location()).offset(), record)
-                    ? verify(segment, wanted, record)
-                    : read(segment, wanted, buffers);
+            if (blocks.tryRead(RecordLocation.unpack(wanted.location()).offset(), record)) {
+                return verify(segment, wanted, record);
+            }
         } catch (IOException e) {
             throw unreadable(segment, wanted, e);
         }
+        if (blocks.isFileMissing()) {
+            rescue(segment);
+        }
+        return read(segment, wanted, buffers);
+    }
+
+    /** A deleted file remains readable while it is open, so compaction can still copy its records to another one. */
+    private void rescue(Segment segment) {
+        index.update(update -> {
+            boolean known = segment.is(Segment.Flag.DAMAGED) && segment.is(Segment.Flag.COMPACT_SOON);
+            if (!known && !segment.is(Segment.Flag.DROPPING)) {
+                corruptions.increment();
+                update.set(segment, Segment.Flag.DAMAGED, true);
+                update.set(segment, Segment.Flag.COMPACT_SOON, true);
+            }
+        });
+    }
+
+    /** Returns the failure for a unit that an incomplete shard lacks. */
+    ShardCorrupt lost(ShardId shard, int stripe) {
+        quarantine.add(shard);
+        return new ShardCorrupt(health.drive(), shard, stripe);
     }
 
     private ShardCorrupt unreadable(Segment segment, ShardRecord wanted, IOException cause) {
@@ -106,6 +130,15 @@ final class RecordReader {
 
     /** Lists the readable records of a full segment, from its footer or else by scanning it. */
     List<SegmentEntry> entriesOf(Segment segment) {
+        List<SegmentEntry> entries = readEntries(segment);
+        if (!entries.isEmpty() && entries.getLast().end() > segment.end()) {
+            // A truncated file has been replaced by a complete copy.
+            throw index.fail(new IndexException(segment.name() + " has records that are not in the index"));
+        }
+        return entries;
+    }
+
+    private List<SegmentEntry> readEntries(Segment segment) {
         try (SharedFile shared = open(segment)) {
             if (shared == null) {
                 return List.of();

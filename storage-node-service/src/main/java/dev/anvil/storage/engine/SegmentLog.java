@@ -1,7 +1,6 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.DriveId;
-import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.SegmentFiles.SharedFile;
 import dev.anvil.storage.engine.SpareSegments.TakenFile;
 import dev.anvil.storage.engine.disk.DriveDirectory;
@@ -36,6 +35,7 @@ final class SegmentLog implements AutoCloseable {
     private final SpareSegments spares;
     private final SegmentTable segments;
     private final SegmentFiles files;
+    private final StoredNumber newest;
 
     private List<LogEvent> unindexed = new ArrayList<>();
     private volatile int lastNumber;
@@ -55,7 +55,8 @@ final class SegmentLog implements AutoCloseable {
             RandomGenerator random,
             SpareSegments spares,
             SegmentTable segments,
-            SegmentFiles files) {
+            SegmentFiles files,
+            StoredNumber newest) {
         this.directory = directory;
         this.drive = drive;
         this.settings = settings;
@@ -63,6 +64,8 @@ final class SegmentLog implements AutoCloseable {
         this.spares = spares;
         this.segments = segments;
         this.files = files;
+        this.newest = newest;
+        lastNumber = newest.value();
     }
 
     int lastNumber() {
@@ -103,10 +106,6 @@ final class SegmentLog implements AutoCloseable {
     /** Returns whether a segment is complete and all of its records are in the index. Needs no lock. */
     boolean isSettled(Segment segment) {
         return segment != active && segment.isIndexed();
-    }
-
-    void noteAbort(ShardId shard) {
-        unindexed.add(new LogEvent.ShardAborted(shard));
     }
 
     /** Notes that the last record costs its readers a seek, which sorting the segment would save. */
@@ -207,6 +206,7 @@ final class SegmentLog implements AutoCloseable {
         if (number > Segment.MAX_NUMBER) {
             throw new IOException("this drive has no segment numbers left: replace it with an empty one");
         }
+        newest.advanceTo(number);
         long salt = random.nextLong();
         DriveFile file = newFile(Segment.nameOf(number), segmentHeader(number).encode(salt, 0), firstRecordSize);
         Segment segment = new Segment(number, salt);

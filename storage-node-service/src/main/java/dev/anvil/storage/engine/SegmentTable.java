@@ -86,7 +86,7 @@ final class SegmentTable {
     }
 
     private static boolean isLeftAlone(Segment segment) {
-        return segment.is(Flag.HELD) || segment.is(Flag.UNRECOGNIZED) || segment.is(Flag.EXHAUSTED);
+        return segment.is(Flag.HELD) || segment.is(Flag.EXHAUSTED);
     }
 
     private static double rankOf(Segment segment) {

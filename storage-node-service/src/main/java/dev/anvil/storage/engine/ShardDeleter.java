@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Deletes sealed shards. The operation is durable and idempotent. Requires the drive's lock. */
+/** Deletes shards. The operation is durable and idempotent. Requires the drive's lock. */
 final class ShardDeleter {
     /** A commit updates the index for each unit of a deleted shard, and all writes of the drive wait for it. */
     private static final int UNITS_PER_STEP = 16_384;
@@ -55,23 +55,27 @@ final class ShardDeleter {
     }
 
     /**
-     * Completes when the deletion is durable, with the number of shards that were sealed on this drive. Shards that do
+     * Completes when the deletion is durable, with the number of shards that were stored on this drive. Shards that do
      * not exist count as deleted.
      */
     CompletableFuture<Integer> delete(Collection<ShardId> shards) {
         List<ShardId> deleted = new ArrayList<>();
+        int stored = 0;
         boolean mustWait = false;
         try {
             for (ShardId shard : shards) {
+                openShards.abort(shard);
                 if (pending.contains(shard)) {
                     mustWait = true;
-                } else if (index.contains(shard) || openShards.isSealing(shard)) {
+                } else if (openShards.isAborted(shard)
+                        || openShards.isSealing(shard)
+                        || index.find(shard).isStored()) {
                     appender.appendFromReserve(RecordHeader.of(RecordType.DELETE, shard, 0));
                     pending.add(shard);
                     deleted.add(shard);
+                    stored += openShards.isAborted(shard) ? 0 : 1;
                     mustWait = true;
                 } else {
-                    openShards.abort(shard);
                     quarantine.remove(shard);
                 }
             }
@@ -81,9 +85,20 @@ final class ShardDeleter {
             commits.whenDurable(() -> deleted.forEach(this::finish));
             throw e;
         }
+        int count = stored;
         return mustWait
-                ? commits.whenDurable(() -> deleted.forEach(this::finish)).thenApply(_ -> deleted.size())
+                ? commits.whenDurable(() -> deleted.forEach(this::finish)).thenApply(_ -> count)
                 : CompletableFuture.completedFuture(0);
+    }
+
+    /** Writes the deletions of the aborted shards. The caller commits them. */
+    void deleteAborted() {
+        try {
+            var _ = delete(openShards.aborted());
+        } catch (StorageFailure.DriveFull _) {
+            // The remaining shards stay on the list for the next call.
+            return;
+        }
     }
 
     boolean isPending(ShardId shard) {
@@ -92,6 +107,7 @@ final class ShardDeleter {
 
     private void finish(ShardId shard) {
         pending.remove(shard);
+        openShards.forget(shard);
         quarantine.remove(shard);
     }
 }

@@ -102,11 +102,11 @@ final class ShardIndex {
         return segment.liveBytes();
     }
 
-    /** Returns the next sealed shards in the order of their ids. */
+    /** Returns the next stored shards in the order of their ids. */
     List<SealedShard> page(@Nullable ShardId after, int limit) {
         List<SealedShard> page = new ArrayList<>();
         forEachShard(after, shard -> {
-            if (shard.isSealed()) {
+            if (shard.isStored()) {
                 page.add(new SealedShard(shard.id(), shard.length()));
             }
             return page.size() < limit;
@@ -123,11 +123,22 @@ final class ShardIndex {
                         || visitor.test(new IndexedShard(IndexKey.shardIn(key), value, this::get)));
     }
 
-    void forEachIncomplete(Consumer<IndexedShard> action) {
-        scan(IndexKey.INCOMPLETE.of(), IndexKey.INCOMPLETE.end(), (key, _) -> {
-            action.accept(find(IndexKey.shardIn(key)));
-            return true;
+    /** Visits the shards that lack units or their seal, until the visitor returns false. */
+    void forEachIncomplete(Predicate<IndexedShard> visitor) {
+        scan(
+                IndexKey.INCOMPLETE.of(),
+                IndexKey.INCOMPLETE.end(),
+                (key, _) -> visitor.test(find(IndexKey.shardIn(key))));
+    }
+
+    /** Returns whether an incomplete shard that a start has found is not deleted yet. */
+    boolean hasKeptShards() {
+        boolean[] found = {false};
+        forEachIncomplete(shard -> {
+            found[0] = shard.isStored();
+            return !found[0];
         });
+        return found[0];
     }
 
     /** Returns the next dead ranges from a position in the log on. All of them are in the same segment. */

@@ -1,7 +1,6 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.DriveId;
-import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.disk.DiskFullException;
@@ -20,14 +19,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,90 +33,83 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A checkpoint of any age will do, as long as its segments still exist: a later record that changes their meaning is
  * live, and has therefore not been dropped. Any other index is rejected.
+ *
+ * <p><b>A start never decides that a shard is garbage.</b> A shard that lacks units or its seal may be an upload that a
+ * crash has interrupted. It may as well belong to a live object, and have lost records through a flipped bit or a
+ * missing file. The drive cannot tell these apart, so it keeps the shard, serves its intact units, and reports it as
+ * damaged when it is asked. The repair or the sweep deletes it after consulting the catalogue.
+ *
+ * <p>A start discards only bytes that are no valid record and lie behind the last known sync of the last segment, where
+ * a crash tears writes. Any other damage makes it {@linkplain HeldSegments hold} the segment.
  */
 final class ShardIndexRecovery {
     private final DriveDirectory directory;
     private final DriveId drive;
     private final SegmentTable segments;
     private final ShardIndex index;
-    private final Quarantine quarantine;
+    private final HeldSegments held;
     private final ReadErrorClassifier readErrors;
-    private final WipeCheckpoint wiped;
+    private final StoredNumber wiped;
     private final Consumer<LoadProgress> listener;
 
-    private final List<String> warnings = new ArrayList<>();
-
-    /** Shards whose seal reached the disk without all of their units, and which were never acknowledged. */
-    private final Set<ShardId> torn = new HashSet<>();
-
+    private final List<String> damage = new ArrayList<>();
     private LoadProgress progress = new LoadProgress(false, 0);
-    private boolean hasUnreadableRecords;
 
     ShardIndexRecovery(
             DriveDirectory directory,
             DriveId drive,
             SegmentTable segments,
             ShardIndex index,
-            Quarantine quarantine,
+            HeldSegments held,
             ReadErrorClassifier readErrors,
-            WipeCheckpoint wiped,
+            StoredNumber wiped,
             Consumer<LoadProgress> listener) {
         this.directory = directory;
         this.drive = drive;
         this.segments = segments;
         this.index = index;
-        this.quarantine = quarantine;
+        this.held = held;
         this.readErrors = readErrors;
         this.wiped = wiped;
         this.listener = listener;
     }
 
-    /** Returns descriptions of the unreadable parts, for operators. */
+    /** Returns descriptions of the damage that was found, for operators. */
     List<String> run(int[] segmentNumbers) throws IOException {
         index.load();
         int[] files = Arrays.stream(segmentNumbers).sorted().toArray();
         requireSameSegments(files);
+        List<Segment> heldBefore =
+                segments.all().stream().filter(segment -> segment.is(Flag.HELD)).toList();
         // The newest segment of the index may have further records.
         int first = Math.max(0, segments.all().size() - 1);
         int count = files.length - first;
         boolean rebuilding = count > (segments.all().isEmpty() ? 1 : 2 * ShardIndex.CHECKPOINT_SEGMENTS);
         for (int i = first; i < files.length; i++) {
             progress = new LoadProgress(rebuilding, (int) (100L * (i - first) / count));
-            try (DriveFile file = readErrors.openUnlessDamaged(Segment.nameOf(files[i]))) {
-                if (file == null) {
-                    ignore(files[i], true);
-                } else {
-                    replay(files[i], file, i == files.length - 1);
-                }
-            }
+            replay(files[i], i == files.length - 1);
         }
-        index.forEachIncomplete(this::abort);
-        if (rebuilding) {
+        for (Segment segment : heldBefore) {
+            held.resume(segment);
+        }
+        index.forEachIncomplete(shard -> {
+            if (!shard.isStored()) {
+                update(update -> update.keep(shard.id()));
+            }
+            return true;
+        });
+        if (rebuilding || !damage.isEmpty()) {
             index.checkpoint();
         }
-        if (quarantine.size() > 0) {
-            warnings.add(quarantine.size() + " shards have missing units");
-        }
-        segments.all().stream()
-                .filter(segment -> segment.is(Flag.UNRECOGNIZED))
-                .map(segment -> segment.name() + " has neither a readable header nor a footer, and is ignored")
-                .forEach(warnings::add);
-        return List.copyOf(warnings);
+        return List.copyOf(damage);
     }
 
-    private void requireSameSegments(int[] files) throws IOException {
+    private void requireSameSegments(int[] files) {
         for (Segment segment : segments.all()) {
             if (Arrays.binarySearch(files, segment.number()) < 0) {
-                require(segment.is(Flag.DROPPING), segment.number(), "is missing");
+                require(segment.is(Flag.DROPPING) || segment.is(Flag.UNRECOGNIZED), segment.number(), "is missing");
                 update(update -> update.remove(segment));
-            } else if (segment.is(Flag.UNRECOGNIZED)) {
-                try (ReadableFile file = readErrors.openUnlessDamaged(segment.name())) {
-                    boolean unreadable = file == null
-                            || readHeader(tolerant(file, segment.name())).isEmpty();
-                    require(unreadable, segment.number(), "has become readable");
-                }
             }
-            require(!segment.is(Flag.HELD), segment.number(), "has shards that were unreadable at the last start");
         }
         int last = index.totals().lastSegment;
         for (int number : files) {
@@ -133,48 +123,86 @@ final class ShardIndexRecovery {
         }
     }
 
-    private void replay(int number, DriveFile file, boolean isLast) throws IOException {
+    private void replay(int number, boolean isLast) throws IOException {
+        Segment known = segments.withNumber(number);
+        if (known != null && known.is(Flag.UNRECOGNIZED)) {
+            return;
+        }
+        try (DriveFile file = readErrors.openUnlessDamaged(Segment.nameOf(number))) {
+            if (file == null) {
+                holdUnrecognized(number, "cannot be opened", held::holdUnopenable);
+            } else if (known == null || !wasScannedBefore(known, file.size())) {
+                replay(number, known, file, isLast);
+            }
+        }
+    }
+
+    /** Such a segment has no footer, and the records that were wiped since the scan would look like damage. */
+    private static boolean wasScannedBefore(Segment segment, long size) {
+        return segment.indexedEnd() == size && (segment.is(Flag.HELD) || segment.is(Flag.COMPACT_SOON));
+    }
+
+    private void replay(int number, @Nullable Segment known, DriveFile file, boolean isLast) throws IOException {
         String name = Segment.nameOf(number);
         BadBlockTolerantFile bytes = tolerant(file, name);
         Optional<SegmentHeader> header = readHeader(bytes);
         header.ifPresent(found -> requireOurs(name, number, found));
-        if (isLast && file.size() <= RecordHeader.SIZE && header.isEmpty() && segments.withNumber(number) == null) {
-            // The process ended while it created this segment, so nothing was written to it.
-            directory.delete(name);
-            directory.syncDirectory();
+        if (header.isEmpty() && known == null) {
+            replayWithUnknownSalt(number, file, isLast);
             return;
         }
-        OptionalLong salt =
-                header.isPresent() ? OptionalLong.of(header.get().salt()) : saltOfRecords(bytes, file.size());
-        if (salt.isEmpty()) {
-            ignore(number, !bytes.isFullyReadable());
-            return;
-        }
-        Segment segment = adopt(number, salt.getAsLong());
-        if (header.isEmpty()) {
-            warnings.add(name + " has no readable header; it was recovered from its records");
-            segment.set(Flag.DAMAGED, true);
-        }
+        Segment segment = header.isPresent() ? adopt(number, header.get().salt()) : Objects.requireNonNull(known);
         if (isLast) {
-            // A killed process leaves changes that are not durable, and the index must not be ahead of the log.
-            file.truncate(file.size());
-            file.sync();
+            makeDurable(file);
         }
         List<SegmentEntry> listed = isLast
                 ? storedFooter(segment, file.size())
                 : SegmentFooter.readFrom(bytes, file.size(), segment.salt());
         if (listed == null) {
-            scan(segment, file, isLast);
+            scan(segment, file, isLast && header.isPresent());
         } else {
+            if (header.isEmpty()) {
+                damage.add(name + " has no readable header");
+                segment.set(Flag.DAMAGED, true);
+            }
             add(segment, listed, file.size() - SegmentFooter.recordSize(listed.size()));
         }
     }
 
-    private void ignore(int number, boolean mayBecomeReadable) throws IOException {
+    /**
+     * Takes the salt from the first intact record. The footer is not used: a reused file ends with that of an earlier
+     * segment, which lists records that have been overwritten.
+     */
+    private void replayWithUnknownSalt(int number, DriveFile file, boolean isLast) throws IOException {
+        String name = Segment.nameOf(number);
+        if (isLast && file.size() <= RecordHeader.SIZE) {
+            // The process ended while it created this segment, so nothing was written to it.
+            directory.delete(name);
+            directory.syncDirectory();
+            return;
+        }
+        OptionalLong salt = SegmentScan.firstSalt(tolerant(file, name), file.size());
+        if (salt.isEmpty()) {
+            holdUnrecognized(number, "has no readable record", held::hold);
+            return;
+        }
+        if (isLast) {
+            makeDurable(file);
+        }
+        scan(adopt(number, salt.getAsLong()), file, false);
+    }
+
+    /** A killed process leaves changes that are not durable, and the index must not be ahead of the log. */
+    private static void makeDurable(DriveFile file) throws IOException {
+        file.truncate(file.size());
+        file.sync();
+    }
+
+    private void holdUnrecognized(int number, String problem, Consumer<Segment> hold) throws IOException {
         Segment segment = adopt(number, 0);
+        damage.add(segment.name() + " " + problem);
         segment.set(Flag.UNRECOGNIZED, true);
-        segment.set(Flag.HELD, mayBecomeReadable);
-        hasUnreadableRecords |= mayBecomeReadable;
+        hold.accept(segment);
         add(segment, List.of(), RecordHeader.SIZE);
     }
 
@@ -191,17 +219,6 @@ final class ShardIndexRecovery {
     }
 
     private record SegmentHeader(RecordHeader record, long salt) {}
-
-    /**
-     * The header contains nothing that is not also in the name and the other records. The first record is the most
-     * reliable source: in a reused file the footer may still be that of the earlier segment.
-     */
-    private static OptionalLong saltOfRecords(ReadableFile file, long size) throws IOException {
-        ByteBuffer first = ByteBuffer.allocate(RecordHeader.SIZE);
-        file.read(RecordHeader.SIZE, first);
-        OptionalLong salt = RecordHeader.saltAt(RecordHeader.SIZE, first.flip());
-        return salt.isPresent() ? salt : SegmentFooter.saltIn(file, size);
-    }
 
     private static Optional<SegmentHeader> readHeader(ReadableFile file) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(RecordHeader.SIZE);
@@ -245,32 +262,27 @@ final class ShardIndexRecovery {
         }
     }
 
-    private void scan(Segment segment, DriveFile file, boolean isLast) throws IOException {
+    /** @param mayBeTorn whether a crash can explain invalid bytes behind the last sync */
+    private void scan(Segment segment, DriveFile file, boolean mayBeTorn) throws IOException {
         long size = file.size();
         SegmentScan scan;
-        boolean fullyReadable;
+        boolean damaged;
         try (BadBlockTolerantFile stored = openStored(segment)) {
             scan = SegmentScan.of(stored, size, segment.salt());
-            fullyReadable = stored.isFullyReadable();
+            damaged = !stored.isFullyReadable()
+                    || (mayBeTorn
+                            ? scan.hasLostSyncedBytes() || scan.end() < segment.indexedEnd()
+                            : scan.brokenBytes() > 0 || scan.end() < size);
         }
-        if (!fullyReadable) {
-            // The file is not truncated at unreadable places, because they may be readable later.
-            warnings.add(segment.name() + " has unreadable areas");
-            hasUnreadableRecords = true;
-            segment.set(Flag.HELD, true);
-            segment.set(Flag.DAMAGED, true);
+        if (damaged) {
+            damage.add(segment.name() + " has unreadable or corrupt areas");
+            held.hold(segment);
             add(segment, scan.entries(), size);
-            return;
-        }
-        // A crash leaves gaps among the last writes, which is no reason to alert an operator.
-        if (isLast ? scan.hasLostSyncedBytes() : scan.brokenBytes() > 0) {
-            warnings.add(segment.name() + " has " + scan.brokenBytes() + " unrecognized bytes between records");
-        }
-        if (isLast) {
-            add(segment, scan.entries(), scan.end());
-            finish(segment, file, scan.entries());
         } else {
-            add(segment, scan.entries(), size);
+            add(segment, scan.entries(), scan.end());
+            if (mayBeTorn) {
+                finish(segment, file, scan.entries());
+            }
         }
     }
 
@@ -284,7 +296,7 @@ final class ShardIndexRecovery {
         while (added.hasNext()) {
             update(update -> update.takeFrom(added, entry -> {
                 skipTo(update, segment, entry.offset());
-                update.add(segment, entry, segment.number() >= wiped.segment());
+                update.add(segment, entry, segment.number() >= wiped.value());
             }));
         }
         if (segment.indexedEnd() < end || segment.is(Flag.HELD)) {
@@ -292,7 +304,7 @@ final class ShardIndexRecovery {
         }
     }
 
-    /** The bytes between the known records belong to torn or damaged ones, or to an earlier use of the file. */
+    /** The bytes between the known records belong to torn ones or to an earlier use of the file, unless it is held. */
     private static void skipTo(IndexUpdate update, Segment segment, long offset) {
         if (!segment.is(Flag.HELD)) {
             update.addDeadRange(segment, Math.max(RecordHeader.SIZE, segment.indexedEnd()), offset);
@@ -300,19 +312,10 @@ final class ShardIndexRecovery {
         update.advance(segment, offset);
     }
 
-    /** Writes the missing footer of the last segment, without records that would look like damage to a rebuild. */
+    /** Writes the missing footer of the last segment. */
     private void finish(Segment segment, DriveFile file, List<SegmentEntry> entries) throws IOException {
-        Set<ShardId> sealedHere = entries.stream()
-                .filter(entry -> entry.type() != RecordType.UNIT && entry.number() > 0)
-                .map(SegmentEntry::shard)
-                .collect(Collectors.toSet());
-        index.forEachIncomplete(shard -> {
-            if (!hasUnreadableRecords && sealedHere.contains(shard.id())) {
-                torn.add(shard.id());
-            }
-        });
         SegmentFooter footer = new SegmentFooter();
-        entries.stream().filter(entry -> !torn.contains(entry.shard())).forEach(footer::add);
+        entries.forEach(footer::add);
         // There is no data behind the last record.
         file.truncate(segment.end());
         try {
@@ -321,20 +324,6 @@ final class ShardIndexRecovery {
             // A full drive must open. Until compaction has replaced this segment, its records are found by scans.
             update(update -> update.set(segment, Flag.COMPACT_SOON, true));
         }
-    }
-
-    private void abort(IndexedShard shard) {
-        if (shard.hasSeal() && !torn.contains(shard.id())) {
-            // Bytes that had been durable are corrupt.
-            quarantine.add(shard.id());
-        }
-        update(update -> {
-            if (hasUnreadableRecords) {
-                // The shard may be complete again when the disk can read all of its records.
-                shard.liveRecords().forEach(record -> update.set(segments.of(record.location()), Flag.HELD, true));
-            }
-            update.abort(shard.id(), !hasUnreadableRecords);
-        });
     }
 
     private void update(Consumer<IndexUpdate> changes) {

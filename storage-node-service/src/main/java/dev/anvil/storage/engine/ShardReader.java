@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/** Reads the units of sealed shards. Needs no lock. */
+/** Reads the units of stored shards, including the intact units of incomplete ones. Needs no lock. */
 final class ShardReader {
     /** How often compaction may move a record between its look-up and the read. */
     private static final int MAX_MOVES = 16;
@@ -42,16 +42,24 @@ final class ShardReader {
     }
 
     int units(ShardId shard) {
-        return sealed(shard).units();
+        return unitsOf(stored(shard));
+    }
+
+    /** A shard that has lost its seal may have lost any number of units with it. */
+    private static int unitsOf(IndexedShard shard) {
+        return shard.hasSeal() ? shard.units() : Integer.MAX_VALUE;
     }
 
     UnitData read(ShardId shard, int stripe, int end, Urgency urgency, ReadBufferAllocator buffers) {
         for (int moves = 0; moves <= MAX_MOVES; moves++) {
-            IndexedShard where = sealed(shard);
-            if (stripe < 0 || stripe >= where.units()) {
+            IndexedShard where = stored(shard);
+            if (stripe < 0 || stripe >= unitsOf(where)) {
                 throw new ShardRefused(shard, "has " + where.units() + " units, but no unit " + stripe);
             }
             ShardRecord unit = new ShardRecord(shard, stripe, where.locationOf(stripe));
+            if (unit.location() == 0 && where.isIncomplete()) {
+                throw records.lost(shard, stripe);
+            }
             Segment segment = segments.withKey(RecordLocation.segmentOf(unit.location()));
             if (segment != null) {
                 if (stripe == 0 && urgency != Urgency.CLIENT) {
@@ -87,9 +95,9 @@ final class ShardReader {
         }
     }
 
-    private IndexedShard sealed(ShardId shard) {
+    private IndexedShard stored(ShardId shard) {
         IndexedShard found = index.find(shard);
-        if (!found.isSealed()) {
+        if (!found.isStored()) {
             throw new ShardNotFound(shard);
         }
         return found;

@@ -30,6 +30,10 @@ public abstract sealed class StorageFailure extends RuntimeException {
             super("shard " + shard + " is corrupt on drive " + drive + " in " + file + " at offset " + offset + ": "
                     + what);
         }
+
+        ShardCorrupt(String drive, ShardId shard, int stripe) {
+            super("shard " + shard + " is corrupt on drive " + drive + ": unit " + stripe + " is missing");
+        }
     }
 
     /** The request violates the protocol: a unit out of order, a seal that does not match, a range beyond the end. */

@@ -5,6 +5,7 @@ import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a file in large aligned blocks without the page cache, so that neighbouring records cost one access. */
@@ -15,6 +16,7 @@ final class UncachedBlocks implements AutoCloseable {
     private @Nullable ReadableFile file;
     private long blockStart = -1;
     private long readBytes;
+    private boolean fileMissing;
 
     UncachedBlocks(DriveDirectory directory, String name, ByteBuffer block) {
         this.directory = directory;
@@ -51,9 +53,14 @@ final class UncachedBlocks implements AutoCloseable {
             }
             file.read(start, block.clear());
             readBytes += block.position();
-        } catch (IOException _) {
+        } catch (IOException e) {
+            fileMissing = e instanceof NoSuchFileException;
             block.clear();
         }
+    }
+
+    boolean isFileMissing() {
+        return fileMissing;
     }
 
     long readBytes() {

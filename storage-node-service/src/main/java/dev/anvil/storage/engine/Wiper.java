@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A pass overwrites these records with zeros where they are, and removes what reused files contain of their earlier
  * segments. The death of a record is durable before it is overwritten, and footers and deletions are not changed, so a
  * crash at any point leaves the same index. The index lists the remaining work, and a rebuild finds it by the
- * {@link WipeCheckpoint}.
+ * {@linkplain StoredNumber#wiped checkpoint}.
  *
  * <p>Runs on the thread of compaction, so no segment is dropped during a step.
  */
@@ -37,7 +37,7 @@ final class Wiper {
     private static final long SYNC_COST = 1 << 20;
     private static final int RANGES_PER_SYNC = 8_192;
 
-    /** The header of the first record stays, because recovery needs its salt if the segment's header is damaged. */
+    /** The header of the first record stays, so that the file can be identified if its own header is damaged. */
     private static final long FIRST_PAYLOAD = 2L * RecordHeader.SIZE;
 
     private final DriveDirectory directory;
@@ -47,7 +47,8 @@ final class Wiper {
     private final GroupCommit commits;
     private final DriveHealth health;
     private final SpareSegments spares;
-    private final WipeCheckpoint checkpoint;
+    private final StoredNumber checkpoint;
+    private final HeldSegments held;
     private final ReadErrorClassifier errors;
     private final ReentrantLock lock;
     private final InstantSource clock;
@@ -73,7 +74,8 @@ final class Wiper {
             GroupCommit commits,
             DriveHealth health,
             SpareSegments spares,
-            WipeCheckpoint checkpoint,
+            StoredNumber checkpoint,
+            HeldSegments held,
             ReadErrorClassifier errors,
             ReentrantLock lock,
             InstantSource clock,
@@ -86,6 +88,7 @@ final class Wiper {
         this.health = health;
         this.spares = spares;
         this.checkpoint = checkpoint;
+        this.held = held;
         this.errors = errors;
         this.lock = lock;
         this.clock = clock;
@@ -139,9 +142,13 @@ final class Wiper {
         running = false;
         index.checkpoint();
         index.rememberIfWiped();
-        if (!incomplete) {
+        // The unrecognized bytes of a held segment may be the remains of a deleted shard.
+        if (!incomplete && held.isEmpty()) {
             wipedUntil = began;
+        }
+        if (!incomplete && endSegment > checkpoint.value()) {
             checkpoint.advanceTo(endSegment);
+            directory.syncDirectory();
         }
     }
 
@@ -191,7 +198,7 @@ final class Wiper {
     private boolean wipe(Segment segment, List<DeadRange> ranges) {
         // The segment's own file may have been opened for sequential writes only.
         try (DriveFile file = directory.open(segment.name())) {
-            if (!isFileOf(segment, file)) {
+            if (!isFileOf(segment, file, ranges.getFirst())) {
                 leaveToCompaction(segment);
                 return true;
             }
@@ -220,8 +227,8 @@ final class Wiper {
     }
 
     /** The name may lead to another file by now, for example if another drive was mounted in the folder. */
-    private static boolean isFileOf(Segment segment, DriveFile file) throws IOException {
-        for (long position = 0; position < FIRST_PAYLOAD; position += RecordHeader.SIZE) {
+    private static boolean isFileOf(Segment segment, DriveFile file, DeadRange range) throws IOException {
+        for (long position : new long[] {0, RecordHeader.SIZE, range.from()}) {
             ByteBuffer header = ByteBuffer.allocate(RecordHeader.SIZE);
             file.read(position, header);
             if (RecordHeader.decode(header.flip(), segment.salt(), position) != null) {

@@ -11,8 +11,10 @@
  *
  * <p><b>Invariants.</b>
  * <ul>
- * <li>An acknowledged seal or deletion survives kill -9 and power failures. An operation that was not acknowledged has
- * either full effect or none.
+ * <li>An acknowledged seal or deletion survives kill -9 and power failures. A write that was not acknowledged may leave
+ * an incomplete shard, which is reported as damaged and never as intact.
+ * <li>A shard dies only by a {@code DELETE} record, which a caller or the abort of its writer has caused. The drive
+ * never infers from damage or from a missing file that a shard is garbage.
  * <li>Acknowledged records are overwritten only after their deletion or their copy is durable. The file of a dead
  * segment is reused with another name and another salt after the removal of its old name is durable. A segment is
  * complete on the drive before the next one takes its first record.

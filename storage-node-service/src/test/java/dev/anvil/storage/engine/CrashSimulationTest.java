@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 
 /**
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
- * deleted one does not exist, and any other shard is either complete or does not exist.
+ * deleted one does not exist, and any other shard is complete, does not exist, or is reported as damaged.
  * After a pass of the wiper, no file has the content of a shard that does not exist.
  * Half of the disks rotate. Their runs are written at random moments, while several uploads alternate.
  * The index is sometimes lost or replaced by an older one, and must equal one that is rebuilt from the segments.
@@ -329,8 +329,18 @@ class CrashSimulationTest {
         private void check() {
             Set<ShardId> listed = new HashSet<>();
             drive.list(Optional.empty(), 1_000_000).forEach(shard -> listed.add(shard.id()));
+            Set<ShardId> incomplete = new HashSet<>();
             fates.replaceAll((id, fate) -> {
-                boolean there = listed.remove(id);
+                boolean stored = listed.remove(id);
+                boolean there = drive.contains(id);
+                if (stored && !there) {
+                    assertThat(fate)
+                            .as("state of the incomplete shard %s", id)
+                            .isNotIn(Fate.ACKNOWLEDGED, Fate.DELETED);
+                    assertThat(drive.missing(List.of(id))).containsExactly(id);
+                    incomplete.add(id);
+                    return Fate.DELETING;
+                }
                 switch (fate) {
                     case ACKNOWLEDGED ->
                         assertThat(there).as("acknowledged shard %s exists", id).isTrue();
@@ -353,7 +363,11 @@ class CrashSimulationTest {
                     .filter(entry -> entry.getValue() == Fate.ACKNOWLEDGED)
                     .mapToLong(entry -> shardOf(entry.getKey()).length())
                     .sum();
-            assertThat(drive.status().liveBytes()).isEqualTo(bytes);
+            long incompleteBytes = drive.list(Optional.empty(), 1_000_000).stream()
+                    .filter(shard -> incomplete.contains(shard.id()))
+                    .mapToLong(SealedShard::length)
+                    .sum();
+            assertThat(drive.status().liveBytes()).isEqualTo(bytes + incompleteBytes);
         }
 
         /**
@@ -361,7 +375,7 @@ class CrashSimulationTest {
          * the sweep.
          */
         private void checkRotten() {
-            boolean reported = !drive.status().warnings().isEmpty();
+            boolean reported = !drive.damageAtStart().isEmpty();
             int missing = 0;
             for (ShardId id : List.copyOf(fates.keySet())) {
                 try {
@@ -376,7 +390,7 @@ class CrashSimulationTest {
                     assertThat(drive.missing(List.of(id)))
                             .as("corrupt shards are reported")
                             .containsExactly(id);
-                    fates.put(id, Fate.UNKNOWN);
+                    fates.put(id, fates.get(id) == Fate.OPEN ? Fate.OPEN : Fate.UNKNOWN);
                 } catch (StorageFailure.ShardNotFound _) {
                     missing += fates.get(id) == Fate.ACKNOWLEDGED ? 1 : 0;
                     fates.put(id, fates.get(id) == Fate.ACKNOWLEDGED ? Fate.UNKNOWN : fates.get(id));

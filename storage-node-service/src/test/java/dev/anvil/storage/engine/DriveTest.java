@@ -110,7 +110,7 @@ class DriveTest {
     }
 
     @Test
-    void onlySealedShardsSurviveARestart() throws IOException {
+    void openShardCannotBeContinuedAfterARestart() throws IOException {
         Shard small = sealed(10);
         Shard spread = sealed(40_000, 40_000, 40_000, 7);
         Shard open = shards.shard(10, 10);
@@ -121,7 +121,7 @@ class DriveTest {
 
         assertReadable(small);
         assertReadable(spread);
-        assertThat(drive.status().shards()).isEqualTo(2);
+        assertThat(drive.contains(open.id())).isFalse();
         assertThat(drive.status().liveBytes()).isEqualTo(small.length() + spread.length());
         assertThatThrownBy(() -> drive.append(
                         open.id(), UnitData.of(1, ByteBuffer.wrap(open.units().get(1)))))
@@ -239,7 +239,7 @@ class DriveTest {
         restart();
         second.forEach(this::assertReadable);
         first.forEach(shard -> assertThat(drive.contains(shard.id())).isFalse());
-        assertThat(drive.status().warnings()).isEmpty();
+        assertThat(drive.damageAtStart()).isEmpty();
     }
 
     @Test
@@ -371,12 +371,12 @@ class DriveTest {
         assertReadable(first);
         assertThat(drive.contains(second.id())).isFalse();
         assertReadable(third);
-        assertThat(drive.status().warnings()).singleElement().asString().contains("segment-00000001.log");
+        assertThat(drive.damageAtStart()).singleElement().asString().contains("segment-00000001.log");
     }
 
     /** Writes may reach the drive in any order. After a kill the seal may exist without its unit. */
     @Test
-    void partiallyWrittenShardIsIgnored() throws IOException {
+    void partiallyWrittenShardIsNeverReportedAsIntact() throws IOException {
         Shard whole = sealed(1_000, 1_000);
         long end = RecordHeader.SIZE + 2 * RecordHeader.recordSize(1_000);
         Shard cut = shards.shard(1_000, 1_000);
@@ -388,13 +388,12 @@ class DriveTest {
             assertThat(drive.contains(cut.id())).isFalse();
             assertThat(drive.missing(List.of(whole.id(), cut.id()))).containsExactly(cut.id());
             long millis = whole.id().createdAt().toEpochMilli();
-            assertThat(drive.summarize(millis, millis + 1, 9))
-                    .isEqualTo(drive.summarize(0, Long.MAX_VALUE, 9))
-                    .isEqualTo(ShardSummary.of(List.of(whole.id())));
-            assertThat(drive.summarize(0, millis, 9))
-                    .isEqualTo(drive.summarize(millis + 1, Long.MAX_VALUE, 9))
-                    .isEqualTo(ShardSummary.EMPTY);
-            assertThat(drive.status().warnings()).isEmpty();
+            assertThat(drive.summarize(millis, millis + 1, 9)).isEqualTo(ShardSummary.of(List.of(whole.id())));
+            assertThat(drive.summarize(0, millis, 9)).isEqualTo(ShardSummary.EMPTY);
+            assertThat(drive.summarize(millis + 1, Long.MAX_VALUE, 9))
+                    .isEqualTo(ShardSummary.EMPTY.plus(cut.id(), false));
+            assertThat(drive.damageAtStart()).isEmpty();
+            assertThat(drive.corrupt(1)).as("a crash is no reason for an alarm").isEmpty();
         }
     }
 

@@ -155,6 +155,12 @@ final class FakeDisk implements DriveDirectory {
         }
     }
 
+    /** Durably replaces bytes of a file, as a failing disk or a partial copy would. */
+    void overwrite(String name, int position, byte[] bytes) {
+        file(name).cached.put(position, bytes);
+        file(name).synced.put(position, bytes);
+    }
+
     void flipBitBelowTheCache(String name, int position) {
         file(name).synced.content[position] ^= 1;
     }
@@ -352,6 +358,9 @@ final class FakeDisk implements DriveDirectory {
     /** Includes buffered writes, because they are written before a read. */
     @Override
     public synchronized ReadableFile openUncached(String name) throws IOException {
+        if (!visible.containsKey(name)) {
+            throw new NoSuchFileException(name);
+        }
         countOpen();
         FakeFile file = file(name);
         FakeFile stored = new FakeFile(this, file.stored());

@@ -24,8 +24,15 @@ class GroupCommitTest {
         DriveSettings settings = DriveSettings.DEFAULTS;
         SegmentTable segments = new SegmentTable();
         SpareSegments spares = new SpareSegments(disk, settings.segmentBytes(), 0);
-        SegmentLog log =
-                new SegmentLog(disk, DriveId.create(), settings, random, spares, segments, new SegmentFiles(disk));
+        SegmentLog log = new SegmentLog(
+                disk,
+                DriveId.create(),
+                settings,
+                random,
+                spares,
+                segments,
+                new SegmentFiles(disk),
+                StoredNumber.newest(disk, disk.list()));
         commits = new GroupCommit(log, new ShardIndex(disk.index(), segments, health), health, lock, 1 << 20);
     }
 

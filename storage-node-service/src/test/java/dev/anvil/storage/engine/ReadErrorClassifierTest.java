@@ -162,7 +162,7 @@ class ReadErrorClassifierTest {
         fixture.disk.damageSector(Segment.nameOf(last), placeOf(0));
         fixture.restart();
 
-        assertThat(fixture.drive.status().warnings()).hasSize(2);
+        assertThat(fixture.drive.damageAtStart()).hasSize(2);
         Shard lastLost = shards.remove((last - 1) * PER_SEGMENT);
         Shard lost = shards.remove(3);
         assertThat(fixture.drive.missing(List.of(lost.id(), lastLost.id()))).containsExactly(lost.id(), lastLost.id());
@@ -182,9 +182,9 @@ class ReadErrorClassifierTest {
 
         fixture.disk.damageSector(Segment.nameOf(2), 0);
         fixture.rebuild();
-        assertThat(fixture.drive.status().warnings()).hasSize(3);
+        assertThat(fixture.drive.damageAtStart()).hasSize(3);
         Shard besideTheHeader = shards.remove(PER_SEGMENT);
         fixture.assertReadable(shards);
-        assertThatThrownBy(() -> fixture.drive.read(besideTheHeader.id(), 0)).isInstanceOf(ShardCorrupt.class);
+        assertThat(fixture.drive.missing(List.of(besideTheHeader.id()))).hasSize(1);
     }
 }

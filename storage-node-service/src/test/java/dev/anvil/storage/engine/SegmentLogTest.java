@@ -22,7 +22,7 @@ class SegmentLogTest {
         List<Shards.Shard> deleted = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             if (i == 20) {
-                new WipeCheckpoint(on.disk, on.disk.list()).advanceTo(nextNumber);
+                StoredNumber.newest(on.disk, on.disk.list()).advanceTo(nextNumber - 1);
                 on.restart();
             }
             (i % 3 == 0 ? kept : deleted).add(on.sealed(4_000, 4_000));

@@ -257,18 +257,25 @@ class ShardIndexTest {
     }
 
     @Test
-    void idCanBeUsedAgainAfterAnAbortButNotBesideItsDeletion() throws IOException {
-        Shard shard = new Shards(Seed.random()).shard(100);
-        on.drive.append(shard.id(), UnitData.of(0, ByteBuffer.allocate(10)));
-        on.drive.append(shard.id(), UnitData.of(1, ByteBuffer.allocate(10)));
+    void abortedShardStaysDeadAfterARebuild() throws IOException {
+        on.fill(10, UNIT);
+        Shard shard = new Shards(Seed.random()).shard(UNIT);
+        on.drive.append(shard.id(), UnitData.of(0, ByteBuffer.wrap(shard.units().getFirst())));
         on.drive.commit();
         on.drive.abort(shard.id());
-        var _ = Shards.write(on.drive, shard, false);
-        on.settle();
-        on.assertReadable(List.of(shard));
-        on.rebuild();
-        on.assertReadable(List.of(shard));
+        assertThatThrownBy(() -> Shards.write(on.drive, shard, false)).isInstanceOf(ShardRefused.class);
 
+        on.settle();
+        on.rebuild();
+
+        assertThat(on.drive.status().shards()).isEqualTo(10);
+        assertThat(shard.occursIn(on.disk.allContent())).isFalse();
+    }
+
+    @Test
+    void idCannotBeUsedBesideItsDeletion() {
+        Shard shard = on.sealed(100);
+        on.fill(20, UNIT);
         on.delete(List.of(shard));
 
         assertThatThrownBy(() -> Shards.write(on.drive, shard, false)).isInstanceOf(ShardRefused.class);

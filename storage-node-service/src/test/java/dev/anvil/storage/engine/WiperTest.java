@@ -25,8 +25,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class WiperTest {
     private static final DriveSettings SETTINGS =
@@ -53,7 +51,7 @@ class WiperTest {
         assertThat(on.drive.status().wipedUntil()).isEqualTo(on.now);
         on.restart();
         on.assertReadable(kept);
-        assertThat(on.drive.status().warnings()).isEmpty();
+        assertThat(on.drive.damageAtStart()).isEmpty();
     }
 
     @Test
@@ -195,26 +193,6 @@ class WiperTest {
         on.restart();
 
         on.assertReadable(List.of(withoutFirstUnit, withoutSeal));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"6, true", "8, false"})
-    void compactionKeepsAShardThatWasPartlyUnreadableAtTheStartForAWeek(int days, boolean kept) throws IOException {
-        List<Shard> others = fill(14);
-        Shard inTwoSegments = on.sealed(4_000, 4_000, 4_000);
-        on.delete(others);
-        on.disk.damageSector(Segment.nameOf(2), 4_096 + 2_000);
-        on.restart();
-        on.now = on.now.plus(Duration.ofDays(days));
-        on.drive.maintain();
-        on.drive.maintain();
-
-        assertThat(on.disk.list().contains(Segment.nameOf(1))).isEqualTo(kept);
-        if (kept) {
-            on.disk.healSectors(Segment.nameOf(2));
-            on.restart();
-            on.assertReadable(List.of(inTwoSegments));
-        }
     }
 
     @Test

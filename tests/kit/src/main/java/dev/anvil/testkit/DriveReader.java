@@ -93,8 +93,9 @@ public final class DriveReader {
 
     private void readSegment(long segment, byte[] file) {
         ByteBuffer numbers = ByteBuffer.wrap(file);
-        for (int at = 0; at + 64 <= file.length; at += 64) {
-            if (!isRecord(file, at)) {
+        for (int at = 0, first = -1; at + 64 <= file.length; at += 64) {
+            first = first < 0 && isHeader(file, at) ? at : first;
+            if (!isRecord(file, at, first)) {
                 continue;
             }
             UUID id = new UUID(numbers.getLong(at + 8), numbers.getLong(at + 16));
@@ -115,20 +116,26 @@ public final class DriveReader {
                     units.remove(id);
                     seals.remove(id);
                 }
-                case 6 -> readFooter(file, at, number, payload);
+                case 6 -> readFooter(file, first, at, number, payload);
                 default -> require(false, "type " + file[at + 4]);
             }
             at += Math.ceilDiv(payload.length, 64) * 64;
         }
     }
 
-    private static boolean isRecord(byte[] file, int at) {
+    private static boolean isHeader(byte[] file, int at) {
         ByteBuffer numbers = ByteBuffer.wrap(file);
-        int length = numbers.getInt(at + 28);
         return text(file, at, 4).equals("ANVR")
                 && numbers.getInt(at + 60) == crc(file, at, 60)
-                && numbers.getLong(at + 32) == numbers.getLong(32)
-                && numbers.getLong(at + 40) == at
+                && numbers.getLong(at + 40) == at;
+    }
+
+    /** @param first the offset of the first intact header, which has the salt */
+    private static boolean isRecord(byte[] file, int at, int first) {
+        ByteBuffer numbers = ByteBuffer.wrap(file);
+        int length = numbers.getInt(at + 28);
+        return isHeader(file, at)
+                && numbers.getLong(at + 32) == numbers.getLong(first + 32)
                 && length <= file.length - at - 64
                 && numbers.getInt(at + 56) == crc(file, at + 64, length);
     }
@@ -149,7 +156,7 @@ public final class DriveReader {
         return units.computeIfAbsent(id, _ -> new TreeMap<>());
     }
 
-    private void readFooter(byte[] file, int offset, int entries, byte[] footer) {
+    private void readFooter(byte[] file, int first, int offset, int entries, byte[] footer) {
         ByteBuffer numbers = ByteBuffer.wrap(footer);
         require(
                 numbers.getLong(footer.length - 16) == offset
@@ -162,7 +169,7 @@ public final class DriveReader {
                     + text(file, at + 41, 7)
                     + text(file, at + 24, 8)
                     + text(file, at + 48, 8);
-            require(!isRecord(file, at) || header.equals(text(footer, entry, 40)), "entry of a footer");
+            require(!isRecord(file, at, first) || header.equals(text(footer, entry, 40)), "entry of a footer");
             if (footer[entry + 16] != 5) {
                 inFooters.add(new UUID(numbers.getLong(entry), numbers.getLong(entry + 8)));
             }

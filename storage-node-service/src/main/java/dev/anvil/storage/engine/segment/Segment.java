@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine.segment;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.regex.Pattern;
 
 /** What a drive keeps in memory about a file of records. Only updates of the index change its counters. */
@@ -19,12 +20,9 @@ public final class Segment {
         DAMAGED(1),
         /** The segment is compacted however little of it is dead. */
         COMPACT_SOON(2),
-        /**
-         * The segment may have records of a shard that is not in the index only because the disk could not read all of
-         * it. It is neither compacted nor dropped, and the next start rebuilds the index.
-         */
+        /** A start has found bytes in the segment that may be damaged records. It is neither compacted nor dropped. */
         HELD(4),
-        /** The file has neither a header nor a footer, and is left alone. */
+        /** No record of the file could be read, so its salt is unknown. It is also held. */
         UNRECOGNIZED(8),
         /** The segment is dead, and the rows of its shards may no longer mention it. */
         DROPPING(16),
@@ -49,6 +47,7 @@ public final class Segment {
     private volatile long end = RecordHeader.SIZE;
     private volatile long indexedEnd;
     private volatile long liveBytes;
+    private volatile long heldSinceSeconds;
     private int flags;
     private double rank;
 
@@ -65,16 +64,17 @@ public final class Segment {
         segment.end = segment.indexedEnd;
         segment.liveBytes = row.getLong();
         segment.flags = row.get();
+        segment.heldSinceSeconds = row.hasRemaining() ? row.getLong() : 0;
         return segment;
     }
 
     public synchronized byte[] encode() {
-        return ByteBuffer.allocate(3 * Long.BYTES + 1)
+        ByteBuffer row = ByteBuffer.allocate((is(Flag.HELD) ? 4 : 3) * Long.BYTES + 1)
                 .putLong(salt)
                 .putLong(indexedEnd)
                 .putLong(liveBytes)
-                .put((byte) (flags & ~Flag.EXHAUSTED.bit))
-                .array();
+                .put((byte) (flags & ~Flag.EXHAUSTED.bit));
+        return (is(Flag.HELD) ? row.putLong(heldSinceSeconds) : row).array();
     }
 
     public static String nameOf(int number) {
@@ -151,9 +151,19 @@ public final class Segment {
         flags = value ? flags | flag.bit : flags & ~flag.bit;
     }
 
+    public synchronized void hold(Instant now) {
+        heldSinceSeconds = now.getEpochSecond();
+        set(Flag.HELD, true);
+        set(Flag.DAMAGED, true);
+    }
+
+    public Instant heldSince() {
+        return Instant.ofEpochSecond(heldSinceSeconds);
+    }
+
     /** Returns whether none of the indexed records is needed any more. */
     public boolean isDead() {
-        return liveBytes == 0 && !is(Flag.HELD) && !is(Flag.UNRECOGNIZED);
+        return liveBytes == 0 && !is(Flag.HELD);
     }
 
     /** Returns the share of bytes that compaction would not copy. */

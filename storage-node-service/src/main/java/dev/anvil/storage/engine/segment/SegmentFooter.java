@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,12 +83,6 @@ public final class SegmentFooter {
             return null;
         }
         return decode(record, header.number());
-    }
-
-    /** Returns the salt that all records of the segment contain, or empty if there is no intact footer. */
-    public static OptionalLong saltIn(ReadableFile file, long size) throws IOException {
-        ByteBuffer record = recordIn(file, size);
-        return record == null ? OptionalLong.empty() : RecordHeader.saltAt(size - record.limit(), record);
     }
 
     private static @Nullable ByteBuffer recordIn(ReadableFile file, long size) throws IOException {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Finds the intact records of a segment without a footer: the one that was being written when the process ended, or a
@@ -36,6 +37,19 @@ public final class SegmentScan {
         SegmentScan scan = new SegmentScan(bytes, fileSize, salt);
         scan.run();
         return scan;
+    }
+
+    /** Returns the salt of the first intact record header in a file. */
+    public static OptionalLong firstSalt(ReadableFile bytes, long fileSize) throws IOException {
+        SegmentScan scan = new SegmentScan(bytes, fileSize, 0);
+        for (long position = 0; position + RecordHeader.SIZE <= fileSize; position += RecordLocation.ALIGNMENT) {
+            scan.load(position, RecordHeader.SIZE);
+            OptionalLong salt = RecordHeader.saltAt(position, scan.window);
+            if (salt.isPresent()) {
+                return salt;
+            }
+        }
+        return OptionalLong.empty();
     }
 
     public List<SegmentEntry> entries() {
