@@ -102,7 +102,7 @@ record DriveFolders(Path root) {
         throw new AssertionError("drive " + drive + " has no segment with content");
     }
 
-    private List<Path> segments(int drive) {
+    List<Path> segments(int drive) {
         try (Stream<Path> files = Files.list(folder(drive))) {
             return new ArrayList<>(
                     files.filter(file -> file.getFileName().toString().startsWith("segment-"))

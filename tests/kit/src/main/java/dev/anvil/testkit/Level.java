@@ -23,7 +23,7 @@ public enum Level {
             "-Danvil.linearizability.steps=2000",
             "-Danvil.simulation.runs=2000",
             "-Danvil.simulations=10"),
-    DRIVES("drives that are faulty or full", "-Danvil.faulty-drives=true"),
+    DRIVES("drives that are faulty or full", "-Danvil.faulty-drives=true", "-Danvil.damage.rounds=5"),
     LOST_DRIVES("starts without each pair of drives", "-Danvil.lost-pairs=15"),
     DISKS("power failures, and as many dead disks as the store claims to survive", "-Danvil.disks.rounds=10"),
     TRANSFERS(
