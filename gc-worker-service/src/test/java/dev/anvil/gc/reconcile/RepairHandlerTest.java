@@ -198,6 +198,20 @@ class RepairHandlerTest {
     }
 
     @Test
+    void replacesAllShardsOnTheirOwnDrivesIfAllAreDamaged() throws InterruptedException {
+        BlobLayout blob = catalogue.live(store());
+        decommissioned.add(seven.getLast());
+        blob.shards().keySet().forEach(slot -> damaged.put(slot, ShardFailure.CORRUPT));
+
+        assertThat(repair(blob.blob())).isEqualTo(REBUILT);
+
+        assertThat(layout(blob.blob()).drives()).isEqualTo(blob.drives());
+        assertThat(layout(blob.blob()).shards().values())
+                .doesNotContainAnyElementsOf(blob.shards().values());
+        assertThat(catalogue.commits).hasSize(1);
+    }
+
+    @Test
     void reportedDamageIsCheckedEvenIfAnotherShardIsMissing() throws InterruptedException {
         BlobLayout blob = without(store(), 3);
         catalogue.blobs.put(blob.blob(), new BlobStatus.Live(blob, 1, true));

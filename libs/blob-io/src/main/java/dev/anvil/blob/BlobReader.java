@@ -23,7 +23,7 @@ public final class BlobReader {
      *
      * @param damage is notified when a shard could not be used, also repeatedly for the same shard
      * @throws IOException thrown by the sink
-     * @throws TooFewShardsException if fewer shards are readable than the scheme has data units. The sink may have
+     * @throws TooFewShardsException if a stripe has fewer readable units than data units. The sink may have
      * received a part of the range; the caller must then close the client's connection, so that the client does not
      * mistake the part for the whole
      */

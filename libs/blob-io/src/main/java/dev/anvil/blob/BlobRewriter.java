@@ -14,10 +14,11 @@ public interface BlobRewriter {
      * Writes some slots with one read of the blob. Shards that are lost, or whose drives do not answer, are
      * reconstructed from the others.
      *
+     * @param lost the slots whose shards are missing or damaged. Their intact units are used where a stripe needs them
      * @param targets drives by slot, which hold no intact shard of the blob
      * @param refusals learns of the targets that do not accept their shards. The others continue
      * @return the new shards that are durable
-     * @throws TooFewShardsException if too few shards are readable
+     * @throws TooFewShardsException if a stripe has too few readable units
      */
     BlobLayout copy(
             BlobLayout blob,

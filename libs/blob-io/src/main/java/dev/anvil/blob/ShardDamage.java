@@ -6,8 +6,9 @@ import dev.anvil.model.ShardPlacement;
 /** A shard that could not be read, with the reason. */
 public record ShardDamage(BlobId blob, int slot, ShardPlacement shard, ShardFailure failure) {
     /**
-     * Returns whether the shard itself is lost and must be reconstructed. A drive that does not respond may return with
-     * its shards. An unknown shard may have been moved, so look up the blob again before treating the shard as lost.
+     * Returns whether the shard or one of its units is lost, so that the shard must be reconstructed. A drive that does
+     * not respond may return with its shards. An unknown shard may have been moved, so look up the blob again before
+     * treating the shard as lost.
      */
     public boolean isLoss() {
         return switch (failure) {

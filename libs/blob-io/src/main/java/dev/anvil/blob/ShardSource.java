@@ -3,13 +3,16 @@ package dev.anvil.blob;
 import dev.anvil.model.ShardPlacement;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one shard during the read of a blob, used by the reading thread. It is unused, then active. From there
- * it is either retired (too slow or not needed), and may be activated again if no other shard is left, or failed. After
- * a temporary failure it may be activated again for a later stripe.
+ * it is either retired (too slow or not needed), and may be activated again if no other shard is left, or failed.
+ *
+ * <p>A failure concerns one stripe. The units that arrived before it are still used, and the shard may be activated
+ * again for a later stripe, unless the drive does not have the shard at all.
  */
 final class ShardSource {
     private enum State {
@@ -38,7 +41,7 @@ final class ShardSource {
 
     private State state = State.UNUSED;
     private @Nullable ShardRead read;
-    private boolean lost;
+    private @Nullable ShardDamage damage;
     private int attempt;
     private int unrequested;
     private long startedNanos;
@@ -77,6 +80,7 @@ final class ShardSource {
     void start(int firstStripe, int stripes) {
         int thisAttempt = ++attempt;
         state = State.ACTIVE;
+        damage = null;
         startedNanos = System.nanoTime();
         int ahead = Math.min(stripes, context.settings().readAheadUnits());
         unrequested = stripes - ahead;
@@ -104,9 +108,9 @@ final class ShardSource {
         return now - (startedNanos - waitStart > 0 ? startedNanos : waitStart);
     }
 
-    /** Returns false if the event belongs to an earlier attempt. */
+    /** Returns false if the event belongs to an attempt that has ended. */
     boolean expects(Arrival arrival) {
-        return state == State.ACTIVE && arrival.attempt() == attempt;
+        return read != null && arrival.attempt() == attempt;
     }
 
     void add(FetchedUnit unit) {
@@ -125,34 +129,46 @@ final class ShardSource {
         if (unrequested > 0 && active != null) {
             unrequested--;
             active.request(1);
+        } else if (damage != null && units.isEmpty()) {
+            state = State.FAILED;
         }
         return unit;
     }
 
-    /** @param isLoss whether the shard itself is lost, so that it must not be read again */
-    void fail(boolean isLoss) {
-        lost = isLoss;
-        stop(State.FAILED);
+    /** Ends the attempt. The source stays active until the units that it has received are taken. */
+    void fail(ShardDamage cause) {
+        damage = cause;
+        cancel();
+        if (units.isEmpty()) {
+            state = State.FAILED;
+        }
     }
 
-    /** Permits another attempt after a temporary failure. */
+    /** Returns the reason if the source cannot contribute to the current stripe. */
+    Optional<ShardDamage> failure() {
+        return state == State.FAILED ? Optional.ofNullable(damage) : Optional.empty();
+    }
+
+    /** Permits another attempt for the next stripe. */
     void allowRetry() {
-        if (state == State.FAILED && !lost) {
+        if (state == State.FAILED && damage != null && damage.failure() != ShardFailure.SHARD_UNKNOWN) {
             state = State.RETRYABLE;
         }
     }
 
     void retire() {
-        stop(State.RETIRED);
-    }
-
-    private void stop(State next) {
-        ShardRead active = read;
-        if (state == State.ACTIVE && active != null) {
-            active.cancel();
-        }
-        state = next;
+        cancel();
+        // A source that has failed at a later stripe stays the last choice.
+        state = damage == null ? State.RETIRED : State.RETRYABLE;
         units.forEach(unit -> unit.bytes().release());
         units.clear();
+    }
+
+    private void cancel() {
+        ShardRead active = read;
+        read = null;
+        if (active != null) {
+            active.cancel();
+        }
     }
 }

@@ -54,6 +54,11 @@ final class SourceCandidates {
         return reserves;
     }
 
+    /** Returns why the failed sources cannot contribute to the current stripe. */
+    List<ShardDamage> failures() {
+        return all.stream().flatMap(source -> source.failure().stream()).toList();
+    }
+
     SlotSet active() {
         SlotSet active = SlotSet.NONE;
         for (ShardSource source : all) {

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * stripe on, within the budget for hedged reads. The first complete set is used, and the remaining reads are cancelled.
  * The drives send ahead while the caller processes a stripe, up to the read-ahead limit. Used by a single thread; the
  * threads of the drives only add units to the queue.
+ *
+ * <p>Each stripe is decided on its own: a read fails only after every shard has been tried for that stripe. So a blob
+ * is readable even if all of its shards have corrupt units, as long as enough units of each stripe are intact.
  */
 final class StripeReader implements AutoCloseable {
     /** How many times the state of drives is checked again during the timeout for drives that are down. */
@@ -37,7 +40,7 @@ final class StripeReader implements AutoCloseable {
 
     private final SourceCandidates sources;
     private final SingleConsumerQueue<ShardSource.Arrival> arrivals = new SingleConsumerQueue<>();
-    private final List<ShardDamage> damages = new ArrayList<>();
+    private final Set<ShardDamage> reported = new HashSet<>();
     private final Set<ShardSource> late = new HashSet<>();
     private final List<PooledBytes> pooled = new ArrayList<>();
 
@@ -82,6 +85,9 @@ final class StripeReader implements AutoCloseable {
             if (wanted.isEmpty() || preferred.size() < wanted.size()) {
                 requestReplacements(next);
             }
+        } else if (!isComplete(sources.active())) {
+            // A source has delivered the last unit before its failure.
+            requestReplacements(next);
         }
         await(next);
         return collect(next++);
@@ -149,10 +155,10 @@ final class StripeReader implements AutoCloseable {
         while (!isComplete(sources.received(stripe))) {
             if (!isComplete(sources.active())) {
                 context.statistics().add(Event.UNREADABLE_BLOB, 1);
-                throw new TooFewShardsException(blob, sources.active().size(), damages);
+                throw new TooFewShardsException(blob, stripe, sources.failures());
             }
             long wakeUp = Math.min(Math.min(nextHedge, nextDownCheck), deadline);
-            ShardSource.Arrival arrival = poll(wakeUp - System.nanoTime());
+            ShardSource.Arrival arrival = poll(wakeUp - System.nanoTime(), stripe);
             long now = System.nanoTime();
             if (arrival != null) {
                 handle(arrival, stripe, arrival.source().waitedNanos(waitStart, now));
@@ -197,12 +203,12 @@ final class StripeReader implements AutoCloseable {
         timedOut.forEach(source -> onFailure(source, failure, stripe));
     }
 
-    private ShardSource.@Nullable Arrival poll(long nanos) {
+    private ShardSource.@Nullable Arrival poll(long nanos, int stripe) {
         try {
             return arrivals.poll(nanos);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new TooFewShardsException(blob, 0, damages);
+            throw new TooFewShardsException(blob, stripe, sources.failures());
         }
     }
 
@@ -245,14 +251,16 @@ final class StripeReader implements AutoCloseable {
 
     private void onFailure(ShardSource source, ShardException failure, int stripe) {
         ShardDamage damage = new ShardDamage(blob.blob(), source.slot(), source.shard(), failure.failure());
-        source.fail(damage.isLoss());
+        source.fail(damage);
         late.remove(source);
-        // Only the last failure of a shard is kept, because a long read may retry it many times.
-        damages.removeIf(earlier -> earlier.slot() == source.slot());
-        damages.add(damage);
-        context.statistics().countDamage(failure.failure());
-        listener.onDamage(damage);
-        requestReplacements(stripe);
+        // A long read may retry a shard many times.
+        if (reported.add(damage)) {
+            context.statistics().countDamage(failure.failure());
+            listener.onDamage(damage);
+        }
+        if (!source.isActive()) {
+            requestReplacements(stripe);
+        }
     }
 
     /** Takes the units of a complete stripe and cancels the sources that were not needed. */
@@ -273,7 +281,7 @@ final class StripeReader implements AutoCloseable {
                 }
                 source.retire();
             }
-            // A drive that failed may have recovered. One attempt per stripe limits the retries.
+            // The next unit may be intact, or the drive may have recovered. One attempt per stripe limits the retries.
             source.allowRetry();
         }
         late.clear();

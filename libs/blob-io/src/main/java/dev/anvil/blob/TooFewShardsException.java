@@ -3,14 +3,16 @@ package dev.anvil.blob;
 import dev.anvil.model.BlobLayout;
 import java.util.List;
 
-/** Too few shards of a blob are readable to reconstruct it. */
+/** Too few units of a stripe are readable to reconstruct it. The other stripes of the blob may be intact. */
 public final class TooFewShardsException extends RuntimeException {
     private final transient List<ShardDamage> damages;
     private final boolean lost;
 
-    public TooFewShardsException(BlobLayout blob, int readable, List<ShardDamage> damages) {
-        super("blob " + blob.blob() + " (" + blob.scheme() + ") needs "
-                + blob.scheme().data() + " readable shards, but only " + readable + " are left; failed: " + damages);
+    /** @param damages the shards that have failed for this stripe */
+    public TooFewShardsException(BlobLayout blob, int stripe, List<ShardDamage> damages) {
+        super("stripe " + stripe + " of blob " + blob.blob() + " (" + blob.scheme() + ") needs "
+                + blob.scheme().data() + " readable shards, but only "
+                + (blob.shards().size() - damages.size()) + " are left; failed: " + damages);
         this.damages = List.copyOf(damages);
         long gone = damages.stream()
                 .filter(ShardDamage::isLoss)
@@ -21,7 +23,7 @@ public final class TooFewShardsException extends RuntimeException {
     }
 
     /**
-     * Whether the blob would be unreadable even if every drive responded. Look up the blob again first, because its
+     * Whether the stripe would be unreadable even if every drive responded. Look up the blob again first, because its
      * shards may have moved.
      */
     public boolean isLost() {

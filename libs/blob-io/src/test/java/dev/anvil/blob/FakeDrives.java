@@ -38,6 +38,9 @@ final class FakeDrives implements DrivesClient {
         final Map<ShardId, List<byte[]>> sealed = new ConcurrentHashMap<>();
         final Map<ShardId, List<byte[]>> open = new ConcurrentHashMap<>();
         final List<Runnable> unanswered = new ArrayList<>();
+        /** The stripes whose units are corrupt in every shard. The other units can be read. */
+        final Set<Integer> corruptStripes = ConcurrentHashMap.newKeySet();
+
         volatile Trouble trouble = Trouble.NONE;
         volatile boolean promising = true;
         volatile boolean suspect;
@@ -225,7 +228,8 @@ final class FakeDrives implements DrivesClient {
                     listener.onFailure(new ShardException(ShardFailure.UNREACHABLE, "connection reset"));
                     return;
                 }
-                if (drive.trouble == Trouble.CORRUPT && (stripe > 0 || units.size() == 1)) {
+                if (drive.corruptStripes.contains(stripe)
+                        || (drive.trouble == Trouble.CORRUPT && (stripe > 0 || units.size() == 1))) {
                     listener.onFailure(new ShardException(ShardFailure.CORRUPT, "checksum"));
                     return;
                 }
