@@ -4,15 +4,18 @@ import dev.anvil.model.WipeSchedule;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.disk.ZeroFiller;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,7 @@ final class Wiper {
     private static final long SYNC_COST = 1 << 20;
     private static final int RANGES_PER_SYNC = 8_192;
 
-    /** The header of the first record stays, so that the file can be identified if its own header is damaged. */
+    /** The header of the first record stays, because it has the salt if the segment's header is damaged. */
     private static final long FIRST_PAYLOAD = 2L * RecordHeader.SIZE;
 
     private final DriveDirectory directory;
@@ -198,7 +201,7 @@ final class Wiper {
     private boolean wipe(Segment segment, List<DeadRange> ranges) {
         // The segment's own file may have been opened for sequential writes only.
         try (DriveFile file = directory.open(segment.name())) {
-            if (!isFileOf(segment, file, ranges.getFirst())) {
+            if (!isFileOf(segment, file)) {
                 leaveToCompaction(segment);
                 return true;
             }
@@ -227,15 +230,12 @@ final class Wiper {
     }
 
     /** The name may lead to another file by now, for example if another drive was mounted in the folder. */
-    private static boolean isFileOf(Segment segment, DriveFile file, DeadRange range) throws IOException {
-        for (long position : new long[] {0, RecordHeader.SIZE, range.from()}) {
-            ByteBuffer header = ByteBuffer.allocate(RecordHeader.SIZE);
-            file.read(position, header);
-            if (RecordHeader.decode(header.flip(), segment.salt(), position) != null) {
-                return true;
-            }
-        }
-        return false;
+    private boolean isFileOf(Segment segment, DriveFile file) throws IOException {
+        ReadableFile bytes = new BadBlockTolerantFile(file, segment.name(), errors);
+        ByteBuffer header = ByteBuffer.allocate(RecordHeader.SIZE);
+        bytes.read(0, header);
+        return RecordHeader.decode(header.flip(), segment.salt(), 0) != null
+                || SegmentScan.firstSalt(bytes, file.size()).equals(OptionalLong.of(segment.salt()));
     }
 
     /** Lets compaction delete the file. If it still exists in the next pass, that tries again. */

@@ -35,7 +35,7 @@ class DamageSimulationTest {
     private static final DriveSettings SETTINGS =
             new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 64, Duration.ofSeconds(30), 0.3, Duration.ofSeconds(1));
 
-    @SeededTest
+    @SeededTest(regressions = 881)
     void intactUnitsSurviveAnyDamageAroundThem(long first) {
         Seed.simulate(first, RUNS, seed -> new Simulation(seed).run());
     }
