@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeIT {
     /** The shared instance was started by this command, but with free ports. */
     private static final String START = "./anvil up\n";
+
+    /** The diagram, and the commands that the tests in {@code tests/deploy} check. */
+    private static final Pattern NOT_RUN = Pattern.compile("flowchart|docker|helm");
 
     private final Instance instance;
 
@@ -72,7 +76,7 @@ class ReadmeIT {
                                 Stream.of(singleSpaced(block.code()).split("\\.{3}|\n"))
                                         .filter(part -> !part.isBlank())
                                         .toList());
-            } else if (!block.code().equals(START)) {
+            } else if (!block.code().equals(START) && !NOT_RUN.matcher(block.code()).lookingAt()) {
                 String script = block.code().replace("127.0.0.1:50051", instance.value("ANVIL_ENDPOINT"));
                 output = shell.run("bash", "-euo", "pipefail", "-c", script)
                         .succeeded()
