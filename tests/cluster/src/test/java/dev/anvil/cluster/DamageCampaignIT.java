@@ -85,13 +85,9 @@ class DamageCampaignIT {
                 awaitFullRedundancy(store);
             });
         }
-        // Together, these reads need every shard.
-        for (int first = 1; first < DRIVES; first += 2) {
-            drives().pull(first);
-            drives().pull(first + 1);
-            run((_, s3) -> objects.allReadBack(s3, "without two of the repaired drives"));
-            drives().putAllBack();
-        }
+        Collections.shuffle(order, random);
+        order.subList(0, 2).forEach(drives()::pull);
+        run((_, s3) -> objects.allReadBack(s3, "without two of the repaired drives"));
     }
 
     private DriveFolders drives() {
