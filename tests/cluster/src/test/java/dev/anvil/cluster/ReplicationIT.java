@@ -9,9 +9,11 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -68,7 +70,7 @@ class ReplicationIT {
     void existingObjectsAreCopiedWithTheirMetadata() {
         inFirst.createBucket(b -> b.bucket(BUCKET));
         inFirst.putBucketVersioning(b -> b.bucket(BUCKET).versioningConfiguration(v -> v.status("Enabled")));
-        putMultipartObject(inFirst);
+        putMultipartObject(inFirst, BUCKET);
         replicate(BUCKET, first, second);
         awaitSameVersions(BUCKET);
         assertSameObject(inFirst, inSecond);
@@ -83,13 +85,54 @@ class ReplicationIT {
         awaitSameVersions(bucket);
         inSecond.deleteObject(b -> b.bucket(bucket).key("a").versionId(version));
         tag(inFirst, bucket, "a", "changed");
-        awaitCopies(bucket);
+        awaitCopies(bucket, first);
         replicate(bucket, first, second);
-        awaitCopies(bucket);
+        awaitCopies(bucket, first);
         assertThat(versions(bucket, inSecond)).isEmpty();
         replicate(bucket, first, second, "--restore-deleted");
         awaitSameVersions(bucket);
         assertThat(tags(inSecond, bucket, "a")).isEqualTo("changed");
+    }
+
+    @Test
+    void defaultRetentionOfAReplicaNeverLocksItsOriginal() {
+        String bucket = "retained";
+        for (S3Client site : List.of(inFirst, inSecond)) {
+            site.createBucket(b -> b.bucket(bucket).objectLockEnabledForBucket(true));
+        }
+        inSecond.putObjectLockConfiguration(b -> b.bucket(bucket)
+                .objectLockConfiguration(lock -> lock.objectLockEnabled("Enabled")
+                        .rule(rule -> rule.defaultRetention(
+                                retention -> retention.mode("COMPLIANCE").days(1)))));
+        inFirst.putObject(b -> b.bucket(bucket).key("small"), RequestBody.fromString("a"));
+        putMultipartObject(inFirst, bucket);
+        List<String> keys = List.of("small", "large");
+        replicate(bucket, first, second);
+        awaitSameVersions(bucket);
+        assertThat(keys).allMatch(key -> retainedUntil(inSecond, bucket, key).isPresent());
+
+        replicate(bucket, second, first);
+        awaitCopies(bucket, second);
+        assertThat(keys)
+                .as("after the existing replicas were sent back")
+                .allMatch(key -> retainedUntil(inFirst, bucket, key).isEmpty());
+
+        keys.forEach(key -> tag(inSecond, bucket, key, "changed"));
+        awaitCopies(bucket, second);
+        assertThat(keys).allMatch(key -> tags(inFirst, bucket, key).equals("changed"));
+        assertThat(keys).allMatch(key -> retainedUntil(inFirst, bucket, key).isEmpty());
+
+        Instant chosen = retainedUntil(inSecond, bucket, "small").orElseThrow().plusSeconds(60);
+        inSecond.putObjectRetention(b -> b.bucket(bucket)
+                .key("small")
+                .retention(retention -> retention.mode("COMPLIANCE").retainUntilDate(chosen)));
+        awaitCopies(bucket, second);
+        assertThat(retainedUntil(inFirst, bucket, "small")).contains(chosen);
+    }
+
+    private static Optional<Instant> retainedUntil(S3Client site, String bucket, String key) {
+        return Optional.ofNullable(
+                site.headObject(b -> b.bucket(bucket).key(key)).objectLockRetainUntilDate());
     }
 
     @Test
@@ -154,18 +197,19 @@ class ReplicationIT {
     }
 
     private static void awaitSameVersions(String bucket) {
+        assertThat(versions(bucket, inFirst)).isNotEmpty();
         Waiting.until(
                 "both sites have the same versions of " + bucket,
                 PATIENCE,
                 () -> versions(bucket, inFirst).equals(versions(bucket, inSecond)));
     }
 
-    /** Waits until the first site has nothing to copy from this bucket. */
-    private static void awaitCopies(String bucket) {
+    /** Waits until a site lists a replication of this bucket that has nothing to copy. */
+    private static void awaitCopies(String bucket, Instance from) {
         Waiting.until(
                 "everything is copied from " + bucket,
                 PATIENCE,
-                () -> first.anvil("admin", "replications", "list")
+                () -> from.anvil("admin", "replications", "list")
                         .succeeded()
                         .output()
                         .lines()
@@ -181,8 +225,8 @@ class ReplicationIT {
                 .succeeded();
     }
 
-    private static void putMultipartObject(S3Client s3) {
-        String upload = s3.createMultipartUpload(b -> b.bucket(BUCKET)
+    private static void putMultipartObject(S3Client s3, String bucket) {
+        String upload = s3.createMultipartUpload(b -> b.bucket(bucket)
                         .key("large")
                         .contentType("video/mp4")
                         .cacheControl("no-cache")
@@ -194,7 +238,7 @@ class ReplicationIT {
                 .map(number -> CompletedPart.builder()
                         .partNumber(number)
                         .eTag(s3.uploadPart(
-                                        b -> b.bucket(BUCKET)
+                                        b -> b.bucket(bucket)
                                                 .key("large")
                                                 .uploadId(upload)
                                                 .partNumber(number),
@@ -203,7 +247,7 @@ class ReplicationIT {
                         .build())
                 .toList();
         s3.completeMultipartUpload(
-                b -> b.bucket(BUCKET).key("large").uploadId(upload).multipartUpload(m -> m.parts(parts)));
+                b -> b.bucket(bucket).key("large").uploadId(upload).multipartUpload(m -> m.parts(parts)));
     }
 
     private static List<Version> versions(String bucket, S3Client s3) {

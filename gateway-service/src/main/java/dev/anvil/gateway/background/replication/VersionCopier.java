@@ -262,8 +262,10 @@ final class VersionCopier {
         if (!attributes.tags().isEmpty() || target.sameVersionIds()) {
             headers.putHeader("x-amz-tagging", Tag.encode(attributes.tags()));
         }
+        AttributeChangeTimes times = attributes.times();
+        boolean sendsRetention = !times.hasLocalRetention();
         Retention retention = attributes.protection().retention();
-        if (retention != null && retention.until().isAfter(clock.instant())) {
+        if (sendsRetention && retention != null && retention.until().isAfter(clock.instant())) {
             headers.putHeader("x-amz-object-lock-mode", retention.mode().name());
             headers.putHeader(
                     "x-amz-object-lock-retain-until-date", retention.until().toString());
@@ -273,9 +275,8 @@ final class VersionCopier {
             headers.putHeader("x-amz-object-lock-legal-hold", legalHold ? "ON" : "OFF");
         }
         if (target.sameVersionIds()) {
-            AttributeChangeTimes times = attributes.times();
             put(headers, ReplicaHeaders.TAGS_CHANGED, text(times.tags()));
-            put(headers, ReplicaHeaders.RETENTION_CHANGED, text(times.retention()));
+            put(headers, ReplicaHeaders.RETENTION_CHANGED, sendsRetention ? text(times.retention()) : null);
             put(headers, ReplicaHeaders.LEGAL_HOLD_CHANGED, text(times.legalHold()));
             if (unreplicated.getSettingsOnly()) {
                 ReplicaHeaders.ofSettings().forEach(headers::putHeader);

@@ -59,8 +59,11 @@ final class Replicas {
             if (stored != null) {
                 requireMayReplace(requester, object.bucket(), object.key());
             }
-            return new ObjectPut.Admitted(
-                    object, admitted.attributes(), admitted.dataKey(), admitted.author(), original);
+            ObjectAttributes attributes = admitted.attributes();
+            if (!object.statesRetention() && attributes.protection().retention() != null) {
+                attributes = attributes.with(attributes.times().withLocalRetention());
+            }
+            return new ObjectPut.Admitted(object, attributes, admitted.dataKey(), admitted.author(), original);
         }
         if (stored instanceof ObjectVersion version && isOriginal(original, version)) {
             merge(requester, object, replica, version);

@@ -16,8 +16,10 @@ import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectBlobOffsets;
 import dev.anvil.model.ObjectKey;
@@ -125,6 +127,34 @@ class VersionCopierTest {
         copy(true, false);
 
         assertThat(store.requests).isEmpty();
+    }
+
+    @Test
+    void aReplicaPassesOnTheRetentionOfAClientButNotTheDefaultOfItsBucket() throws IOException {
+        String mode = "x-amz-object-lock-mode";
+        String replica = "/locked/" + KEY.value() + "?versionId=" + id.hyphenated();
+        try (MemoryGateway site = new MemoryGateway()) {
+            site.send("PUT", "/locked", "x-amz-bucket-object-lock-enabled", "true");
+            site.send("PUT", "/locked?object-lock", """
+                    <ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>
+                    <Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>""");
+            BucketId bucket =
+                    site.buckets.find(new BucketName("locked")).orElseThrow().id();
+            site.send("PUT", replica, "abcdefghij", "x-minio-source-replication-request", "true");
+            assertThat(site.send("HEAD", replica).header(mode)).isEqualTo("COMPLIANCE");
+
+            stored = site.objects.lookUp(bucket, KEY, id, null);
+            copy(true, true);
+            assertThat(store.requests).hasSize(1);
+            assertThat(store.headers).doesNotContainKeys(mode, ReplicaHeaders.RETENTION_CHANGED);
+
+            site.send("PUT", replica + "&retention", """
+                    <Retention><Mode>COMPLIANCE</Mode>
+                    <RetainUntilDate>2027-01-01T00:00:00Z</RetainUntilDate></Retention>""");
+            stored = site.objects.lookUp(bucket, KEY, id, null);
+            copy(true, true);
+            assertThat(store.headers).containsKeys(mode, ReplicaHeaders.RETENTION_CHANGED);
+        }
     }
 
     @Test
