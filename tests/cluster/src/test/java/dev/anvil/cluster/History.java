@@ -285,9 +285,8 @@ final class History {
             return;
         }
         // A bucket may have a default for versions without retention, also for replicas.
-        boolean retained = byTarget.getOrDefault(target, List.of()).stream()
-                .anyMatch(
-                        change -> !change.values().getOrDefault(RETENTION, ANY).equals(ANY));
+        boolean retained =
+                byTarget.getOrDefault(target, List.of()).stream().anyMatch(change -> hasSetRetention(change, states));
         List<Map<String, String>> found = states.stream()
                 .map(state -> state.properties().get(target))
                 .filter(Objects::nonNull)
@@ -304,6 +303,19 @@ final class History {
         if (found.size() > 1) {
             problems.add("the sites disagree on " + target + ": " + found);
         }
+    }
+
+    /** A request without an answer has certainly taken effect only if a site shows its retention. */
+    private static boolean hasSetRetention(Attempt change, List<State> states) {
+        String value = change.values().getOrDefault(RETENTION, ANY);
+        if (value.equals(ANY)) {
+            return false;
+        }
+        return change.outcome() == Outcome.DONE
+                || (!value.equals(ABSENT)
+                        && states.stream()
+                                .map(state -> state.properties().getOrDefault(change.target(), Map.of()))
+                                .anyMatch(properties -> value.equals(properties.get(RETENTION))));
     }
 
     /** A locked version can only be deleted after its lock was removed. */

@@ -95,6 +95,24 @@ class HistoryTest {
     }
 
     @Test
+    void replicaMayKeepItsDefaultRetentionUntilAChangeTakesEffect() {
+        String requested = "GOVERNANCE 2030-01-01";
+        change("a", VERSION, CONTENT, "0").with(RETENTION, Attempt.ANY);
+        history.begin("a", VERSION).with(RETENTION, requested).end(Outcome.UNKNOWN);
+        Attempt removal = history.begin("a", VERSION).with(RETENTION, ABSENT);
+        State original = state("a", found(VERSION, CONTENT, "0", RETENTION, ABSENT));
+        State replica = state("b", found(VERSION, CONTENT, "0", RETENTION, "GOVERNANCE 2029-01-01"));
+
+        assertThat(contradictions(original, replica)).isEmpty();
+        assertThat(contradictions(state("a", found(VERSION, CONTENT, "0", RETENTION, requested)), replica))
+                .singleElement()
+                .asString()
+                .contains("the sites disagree");
+        removal.end(Outcome.DONE);
+        assertThat(contradictions(original, replica)).anyMatch(problem -> problem.contains("the sites disagree"));
+    }
+
+    @Test
     void lostLocksAreFound() {
         change("a", VERSION, CONTENT, "0").with(LEGAL_HOLD, "OFF").with(RETENTION, ABSENT);
         change("a", VERSION, LEGAL_HOLD, "ON");
