@@ -11,6 +11,7 @@ import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CreateBranchRequest;
+import dev.anvil.api.v1.CreateSnapshotRequest;
 import dev.anvil.api.v1.DeleteBranchRequest;
 import dev.anvil.api.v1.DeletedBucket;
 import dev.anvil.api.v1.GetChangeRequest;
@@ -176,16 +177,24 @@ class BucketHistoryIT {
         BucketId other = IdBytesConverter.bucket(create(branch).getBucketId());
         service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(other, "k", 50));
         service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(id, "k", 100));
+        // A quota that is too small for the undeletion is also too small for the history, which the background would
+        // then shorten. A snapshot keeps the object, and takes its size from both quotas.
+        history.createSnapshot(CreateSnapshotRequest.newBuilder()
+                .setBucket(name)
+                .setTenantId(tenant)
+                .setName("before")
+                .build());
+        long held = 100 + ROW;
         service.bean(ObjectVersionDeleter.class)
                 .delete(id, new DeletionRequest(new ObjectKey("k"), null, WritePreconditions.NONE));
         UndeleteRequest request =
                 UndeleteRequest.newBuilder().setBucket(name).setTenantId(tenant).build();
 
-        setQuotas(99 + ROW, 150 + 2 * ROW);
+        setQuotas(held + 99 + ROW, held + 150 + 2 * ROW);
         assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("with metadata: 1125, free: 1124");
-        setQuotas(100 + ROW, 148 + 2 * ROW);
+        setQuotas(held + 100 + ROW, held + 148 + 2 * ROW);
         assertThat(Refusals.of(() -> undeleteObjects(request)).message()).contains("with metadata: 1125, free: 1123");
-        setQuotas(100 + ROW, 150 + 2 * ROW);
+        setQuotas(held + 100 + ROW, held + 150 + 2 * ROW);
         assertThat(undeleteObjects(request).getAdded()).isEqualTo(1);
     }
 
