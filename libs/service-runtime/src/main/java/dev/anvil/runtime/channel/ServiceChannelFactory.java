@@ -11,6 +11,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,13 @@ public final class ServiceChannelFactory {
     private static final int DATA_FLOW_WINDOW_BYTES = 1 << 20;
 
     private static final int MAX_ADDRESSES = 64;
+
+    /**
+     * TCP doubles the pause after each unanswered attempt to connect. An attempt would last 10 seconds with Netty's
+     * native transport, and 30 without it, as on ARM64. With this limit, a machine that returns is called within about
+     * two seconds. It does not include the handshake of TLS.
+     */
+    private static final int CONNECT_TIMEOUT_MILLIS = 4_000;
 
     private final ServiceCredential credential;
     private final InProcessServers inProcess;
@@ -150,6 +158,7 @@ public final class ServiceChannelFactory {
             builder.overrideAuthority(ClusterTls.NAME);
         }
         return builder.defaultLoadBalancingPolicy("round_robin")
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .disableRetry()
                 .flowControlWindow(FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)

@@ -1,6 +1,7 @@
 package dev.anvil.runtime.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
@@ -13,6 +14,11 @@ import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.netty.channel.ConnectTimeoutException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +75,24 @@ class ServiceChannelFactoryTest {
     void aChannelThatIsShutDownRefusesStreams() throws Exception {
         data.shutdown();
         assertThat(watch(data, CallOptions.DEFAULT)).isEqualTo(Status.Code.UNAVAILABLE);
+    }
+
+    /** Linux drops the packets of further connections while the backlog of a port is full. */
+    @Test
+    void anAttemptToConnectEndsSoonIfItsPacketsAreDropped() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket _ = new Socket(silent.getInetAddress(), silent.getLocalPort());
+                Socket _ = new Socket(silent.getInetAddress(), silent.getLocalPort())) {
+            ManagedChannel channel =
+                    channels.open(new HostPort(silent.getInetAddress().getHostAddress(), silent.getLocalPort()));
+            try {
+                HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel);
+                assertThatThrownBy(() -> health.check(HealthCheckRequest.getDefaultInstance()))
+                        .hasCauseInstanceOf(ConnectTimeoutException.class);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
     }
 
     private static Status.Code watch(ManagedChannel channel, CallOptions options) throws Exception {
