@@ -55,9 +55,9 @@ final class PlacementSampler {
         this.layout = layout;
     }
 
-    /** Returns a small sample of large blobs. */
-    static Sample estimate(PlacementView view) {
-        return draw(view, DRAWS_OF_ESTIMATE, Set.of(), UnaryOperator.identity());
+    /** Returns a small sample, which is not cached. */
+    Sample estimate(PlacementView view, Set<DriveId> slow) {
+        return draw(view, DRAWS_OF_ESTIMATE, slow);
     }
 
     Sample sample(PlacementView view, Set<DriveId> slow) {
@@ -66,7 +66,7 @@ final class PlacementSampler {
                 .map(PlacementSampler::rounded)
                 .collect(Collectors.toUnmodifiableSet());
         return samples.get(
-                new Key(writable, view.schemeForWriting().orElseThrow(), slow), _ -> draw(view, DRAWS, slow, layout));
+                new Key(writable, view.schemeForWriting().orElseThrow(), slow), _ -> draw(view, DRAWS, slow));
     }
 
     /** Keeps the first eight bits of the weight. On ZFS, the size of a drive changes with the use of other datasets. */
@@ -75,7 +75,7 @@ final class PlacementSampler {
         return new PlacementDrive(drive.id(), drive.node(), drive.zone(), drive.weight() / step * step, drive.state());
     }
 
-    private static Sample draw(PlacementView view, int draws, Set<DriveId> slow, UnaryOperator<WritePlan> layout) {
+    private Sample draw(PlacementView view, int draws, Set<DriveId> slow) {
         RedundancyScheme scheme = view.schemeForWriting().orElseThrow();
         LongFunction<List<DriveId>> candidates =
                 number -> view.drivesFor(new BlobId(new UUID(0x7000, Long.MIN_VALUE | number)));

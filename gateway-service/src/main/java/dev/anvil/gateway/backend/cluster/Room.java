@@ -13,10 +13,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * What new objects can still use. It is found by filling the drives on paper with the real placement: a sample of blobs
@@ -29,6 +29,8 @@ import java.util.function.ToLongFunction;
 record Room(long objectBytes, long protectedBytes, long unusableBytes) {
     /** Each round fills this part of the drives, so that the rounds grow with the logarithm of their number. */
     private static final int FILLED_DIVISOR = 8;
+
+    private static final PlacementSampler LARGE_BLOBS = new PlacementSampler(UnaryOperator.identity());
 
     /** Returns the free bytes of the drives that would take shards. Nodes on the same disk divide its space. */
     static Map<DriveId, Long> freeBytes(
@@ -55,19 +57,17 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
 
     /** Returns the room for large objects from a small sample, because uploads wait for it after each new view. */
     static long estimate(PlacementView placement, Map<DriveId, Long> free) {
-        return fill(placement, new HashMap<>(free), PlacementSampler::estimate).objectBytes();
+        return estimate(placement, free, Set.of(), LARGE_BLOBS).objectBytes();
     }
 
-    /**
-     * New samples take tenths of a second, for which a virtual thread would keep all other requests from its processor.
-     *
-     * @param slow the drives that writes avoid, which may cost space
-     */
+    static Room estimate(
+            PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, PlacementSampler sampler) {
+        return fill(placement, new HashMap<>(free), view -> sampler.estimate(view, slow));
+    }
+
+    /** @param slow the drives that writes avoid, which may cost space */
     static Room exact(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, PlacementSampler sampler) {
-        return CompletableFuture.supplyAsync(
-                        () -> fill(placement, new HashMap<>(free), view -> sampler.sample(view, slow)),
-                        Thread.ofPlatform().daemon().name("room")::start)
-                .join();
+        return fill(placement, new HashMap<>(free), view -> sampler.sample(view, slow));
     }
 
     private static Room fill(

@@ -5,7 +5,7 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 import dev.anvil.admin.v1.GetSpaceRequest;
 import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.SpaceDescriptionOrBuilder;
-import dev.anvil.blob.WritePlan;
+import dev.anvil.gateway.backend.cluster.RoomCalculator.Rooms;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
 import dev.anvil.model.DriveId;
@@ -15,24 +15,21 @@ import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import io.grpc.Channel;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Combines what the catalogue and the drives know about the space. */
 @Component
 public final class SpaceReporter implements Supplier<SpaceDescription> {
-    private record Rooms(Room large, Room small) {}
-
     private final Supplier<ClusterView> views;
     private final PlacementViewSource placement;
     private final CensusCatalogueBlockingStub census;
-    private final PlacementSampler largeBlobs = new PlacementSampler(UnaryOperator.identity());
-    private final PlacementSampler smallBlobs = new PlacementSampler(WritePlan::asCopies);
+    private final RoomCalculator calculator = new RoomCalculator(RoomCalculator.OWN_THREAD, Duration.ofSeconds(1));
 
     SpaceReporter(Supplier<ClusterView> views, PlacementViewSource placement, Channel metadata) {
         this.views = views;
@@ -66,11 +63,10 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
                 .build();
     }
 
-    /** One caller at a time, because each calculation starts a platform thread. */
-    private synchronized Rooms rooms(PlacementView drives, ClusterView view) {
+    private Rooms rooms(PlacementView drives, ClusterView view) {
         Map<DriveId, Long> free = Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull);
         Set<DriveId> slow = free.keySet().stream().filter(view::isSlow).collect(Collectors.toSet());
-        return new Rooms(Room.exact(drives, free, slow, largeBlobs), Room.exact(drives, free, slow, smallBlobs));
+        return calculator.rooms(drives, free, slow);
     }
 
     private static long shardBytes(SpaceDescriptionOrBuilder space) {

@@ -12,6 +12,7 @@ import dev.anvil.placement.DriveState;
 import dev.anvil.placement.PlacementDrive;
 import dev.anvil.placement.PlacementView;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,12 +21,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -91,7 +94,8 @@ class RoomTest {
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        var _ = Room.exact(view, freeAfterWriting(0, view), Set.of(), new PlacementSampler(UnaryOperator.identity()));
+        var _ = new RoomCalculator(RoomCalculator.OWN_THREAD, Duration.ofMinutes(5))
+                .rooms(view, freeAfterWriting(0, view), Set.of());
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(5 << 20);
     }
@@ -130,6 +134,32 @@ class RoomTest {
         }
 
         assertThat(plans.get() / 20).isLessThan(plansOfFirstCall / 4);
+    }
+
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void callersGetAnEstimateWhileTheCalculationIsDelayed() {
+        PlacementView view = unequalDrives(18);
+        Map<DriveId, Long> free = freeAfterWriting(0, view);
+        Room exact = Room.exact(view, free, Set.of(), SAMPLER);
+        List<Runnable> delayed = new ArrayList<>();
+        Executor delaysTheFirst = work -> {
+            if (delayed.isEmpty()) {
+                delayed.add(work);
+            } else {
+                work.run();
+            }
+        };
+        RoomCalculator calculator = new RoomCalculator(delaysTheFirst, Duration.ofMillis(10));
+
+        for (int call = 0; call < 2; call++) {
+            assertThat(calculator.rooms(view, free, Set.of()).large().objectBytes())
+                    .isNotEqualTo(exact.objectBytes())
+                    .isCloseTo(exact.objectBytes(), withinPercentage(10));
+        }
+        delayed.getFirst().run();
+
+        assertThat(calculator.rooms(view, free, Set.of()).large()).isEqualTo(exact);
     }
 
     private static PlacementView unequalDrives(int count) {
