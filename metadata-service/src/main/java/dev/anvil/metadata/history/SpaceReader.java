@@ -15,9 +15,14 @@ public final class SpaceReader {
     /** The same pages are read every time, so they stay in memory. */
     private static final long SAMPLE_BYTES = 4 << 20;
 
+    /** Smaller, because each of its rows needs a page of the blobs. */
+    private static final long HISTORY_SAMPLE_BYTES = 256 << 10;
+
     /**
-     * The usage counts a blob once for each reference. The extra references are subtracted from the history, whose
-     * expiry does not free what an object shares. Copies among objects therefore make the history look smaller.
+     * The space of the history is what its expiry would free. The usage counts a blob once for each reference, and no
+     * index leads from a blob to its versions, so this takes the greater of two lower bounds. The first subtracts all
+     * extra references from the history, and is exact unless objects are copies of each other. The second counts the
+     * rows of the history that share their blob with no other row.
      */
     private static final String SHARES = """
             with usage (history) as (
@@ -30,9 +35,18 @@ public final class SpaceReader {
                     sum(length * parity / data) filter (where state = blob_live()) as parity,
                     sum(length * case when retired_from is null then data + parity
                         else cardinality(drives_in(placement)) end / data) filter (where state = blob_dead()) as deleted
-                from blob tablesample system (?::real) repeatable (0))
-            select content, greatest(0, round(content - referenced * (1 - history))) as history, parity, deleted
-            from usage, blobs""";
+                from blob tablesample system (?::real) repeatable (0)
+            ), sampled (unshared) as (
+                select sum((version).size) filter (where b.refs = 1) / nullif(sum((version).size), 0)
+                from object_history tablesample system (?::real) repeatable (0)
+                cross join lateral (
+                    select refs from blob where blob_id = coalesce((version).blob_id, (
+                        select p.blob_id from version_part p
+                        where p.bucket_id = (version).bucket_id and p.commit_id = (version).commit_id limit 1))
+                    limit 1) as b)
+            select content, parity, deleted, round(least(content,
+                greatest(0, content - referenced * (1 - history), referenced * history * unshared))) as history
+            from usage, blobs, sampled""";
 
     private final RegionalDatabase database;
     private final Duration defaultRetention;
@@ -44,6 +58,7 @@ public final class SpaceReader {
 
     public SpaceDescription read() {
         long tableBytes = database.value(Long.class, "select pg_relation_size('blob')");
+        long historyBytes = database.value(Long.class, "select pg_relation_size('object_history')");
         SpaceDescription.Builder space = database.list(
                         (row, _) -> SpaceDescription.newBuilder()
                                 .setObjectBytes(row.getLong("content") - row.getLong("history"))
@@ -51,7 +66,8 @@ public final class SpaceReader {
                                 .setParityBytes(row.getLong("parity"))
                                 .setDeletedBytes(row.getLong("deleted")),
                         SHARES,
-                        100.0 * SAMPLE_BYTES / Math.max(SAMPLE_BYTES, tableBytes))
+                        100.0 * SAMPLE_BYTES / Math.max(SAMPLE_BYTES, tableBytes),
+                        100.0 * HISTORY_SAMPLE_BYTES / Math.max(HISTORY_SAMPLE_BYTES, historyBytes))
                 .getFirst()
                 .setEstimated(tableBytes > SAMPLE_BYTES)
                 .setDeletionHalted(new DeletionHalt(database).state().getHalted())

@@ -435,6 +435,23 @@ class HistoryIT {
         }
     }
 
+    @Test
+    void copiesAmongObjectsDoNotHideTheSpaceOfTheHistory() {
+        try (HistoryFixture alone = new HistoryFixture()) {
+            BucketId files = alone.bucket(Versioning.OFF);
+            alone.catalogue.put(files, "original", 1_000);
+            for (String key : List.of("copy", "deleted-copy")) {
+                alone.catalogue.commits.copy(RegionalCatalogue.copy(files, "original", files, key));
+            }
+            alone.catalogue.put(files, "whole", 30);
+            alone.putMultipart(files, "parts", 200);
+            List.of("whole", "parts", "deleted-copy").forEach(key -> alone.catalogue.delete(files, key));
+
+            assertThat(spaceOf(alone).read().getHistoryBytes()).isEqualTo(230);
+            assertThat(spaceOf(alone).read().getObjectBytes()).isEqualTo(1_000);
+        }
+    }
+
     private static SpaceReader spaceOf(HistoryFixture history) {
         return new SpaceReader(history.catalogue.database, new HistorySettings(Duration.ofDays(1), Duration.ZERO));
     }
