@@ -19,7 +19,7 @@ public record DataFolder(Path root) {
     public static final String VARIABLE = "ANVIL_DATA";
 
     /** A node that stops may begin a warning in its {@link #log} with these words. {@code anvil down} repeats it. */
-    public static final String OUTAGE_WARNING = "The cluster refuses requests without this node";
+    public static final String OUTAGE_WARNING = "The cluster still needs this node";
 
     private static final String DEFAULT_PATH = "./anvil-data";
 

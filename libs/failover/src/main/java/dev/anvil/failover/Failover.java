@@ -1,5 +1,6 @@
 package dev.anvil.failover;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +129,9 @@ public final class Failover {
     private boolean comparedRevisions;
     private boolean rolledBack;
 
+    /** Outlasts the term, because the successor of a primary has the same log until its own first checkpoint. */
+    private boolean awaitsCheckpoint;
+
     // Milliseconds on the clock.
     private long termChangedAt;
     private long promisedAt;
@@ -202,6 +206,7 @@ public final class Failover {
                 && answer.phase().leads()) {
             state.promise = OptionalLong.of(answer.sentAt());
             state.missesAnswer = false;
+            answer.primary().ifPresent(primary -> awaitsCheckpoint = primary.awaitsCheckpoint());
             promisedAt = clock.getAsLong();
         }
     }
@@ -303,6 +308,15 @@ public final class Failover {
         lacksRaftLog = lacks;
     }
 
+    /** A primary that was promoted before it had written its buffers needs a checkpoint that all standbys have. */
+    public synchronized void setAwaitsCheckpoint(boolean awaits) {
+        awaitsCheckpoint = awaits;
+    }
+
+    public synchronized boolean awaitsCheckpoint() {
+        return awaitsCheckpoint;
+    }
+
     /** A primary whose disk is nearly full refuses additions, so it hands over if the other members have room. */
     public synchronized void setFull(boolean nowFull) {
         full = nowFull;
@@ -345,10 +359,19 @@ public final class Failover {
                                 serves(),
                                 primary.forks(),
                                 primary.current(),
-                                selection(primary).changesMembers())),
+                                selection(primary).changesMembers(),
+                                failures(),
+                                awaitsCheckpoint)),
                 starting,
                 state.copyProgress.filter(_ -> state.phase == ServerPhase.COPYING),
                 failure());
+    }
+
+    private Map<String, String> failures() {
+        Map<String, String> failures = new HashMap<>(Map.of(self.id(), failure()));
+        otherMembers().forEach(other -> failures.put(other.sender().id(), other.failure()));
+        failures.values().removeIf(String::isEmpty);
+        return failures;
     }
 
     private String failure() {
@@ -842,6 +865,31 @@ public final class Failover {
                 .flatMap(this::statusOf)
                 .filter(status -> isOfThisTerm(status.roster()))
                 .flatMap(MemberStatus::primary);
+    }
+
+    /** Returns why this one of several members should not stop, according to the last status of the primary. */
+    public synchronized Optional<String> whyNeeded() {
+        MemberStatus.Primary primary =
+                primaryStatus().filter(MemberStatus.Primary::serves).orElse(null);
+        if (primary == null) {
+            return Optional.empty();
+        }
+        if (!roster.servesWithout(self.id(), primary.current())) {
+            return Optional.of("another member of the catalogue is away or behind, so requests fail."
+                    + " Start this node again, or bring back that member");
+        }
+        for (CatalogueMember member : roster.members()) {
+            String failure = primary.failures().get(member.id());
+            if (failure != null && !member.id().equals(self.id())) {
+                return Optional.of("the catalogue may be unable to elect a primary. Start this node again, and repair"
+                        + " the member " + member.address() + ": " + failure);
+            }
+        }
+        // The primary writes a checkpoint before it hands over.
+        return primary.awaitsCheckpoint() && !isElected()
+                ? Optional.of("the new primary of the catalogue has not completed its first checkpoint, so this member"
+                        + " may need a new copy. Do not stop another one until `anvil status --can-stop` succeeds")
+                : Optional.empty();
     }
 
     private boolean primaryServes() {

@@ -1,6 +1,7 @@
 package dev.anvil.failover;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -38,11 +39,20 @@ public record MemberStatus(
      * @param forks how far the log of the primary follows earlier timelines
      * @param current the ids of the standbys that keep up
      * @param changesMembers whether it is about to choose or replace a member
+     * @param failures those of the members that report one, including the primary, by their ids
+     * @param awaitsCheckpoint whether a standby that restarts now may need a new copy
      */
-    public record Primary(boolean serves, List<LogPosition> forks, Set<String> current, boolean changesMembers) {
+    public record Primary(
+            boolean serves,
+            List<LogPosition> forks,
+            Set<String> current,
+            boolean changesMembers,
+            Map<String, String> failures,
+            boolean awaitsCheckpoint) {
         public Primary {
             forks = List.copyOf(forks);
             current = Set.copyOf(current);
+            failures = Map.copyOf(failures);
         }
     }
 }

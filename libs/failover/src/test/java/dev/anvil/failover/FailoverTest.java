@@ -97,6 +97,47 @@ class FailoverTest {
     }
 
     @Test
+    void aMemberThatCannotVoteMakesBothOthersNecessary() {
+        start("a", "a");
+        for (Node unreached : cluster.members()) {
+            unreached.failover.setLacksRaftLog(true);
+            cluster.run(2_000);
+
+            assertThat(unreached.failover.whyNeeded()).isEmpty();
+            assertThat(cluster.members())
+                    .filteredOn(node -> !node.equals(unreached))
+                    .hasSize(2)
+                    .allSatisfy(node -> assertThat(node.failover.whyNeeded().orElseThrow())
+                            .contains(unreached.failover.self().address(), "it cannot vote yet"));
+            unreached.failover.setLacksRaftLog(false);
+        }
+    }
+
+    @Test
+    void standbysAreNeededUntilTheFirstCheckpointEvenAfterAnotherFailover() {
+        start("a", "a");
+        Node former = cluster.primary();
+        former.failover.setAwaitsCheckpoint(true);
+        cluster.run(2_000);
+        former.kill();
+        var _ = awaitSuccessorOf(former);
+        former.start();
+        cluster.run(5_000);
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+        cluster.run(2_000);
+
+        assertThat(cluster.primary().failover.whyNeeded()).isEmpty();
+        assertThat(standbys())
+                .hasSize(2)
+                .allSatisfy(node ->
+                        assertThat(node.failover.whyNeeded().orElseThrow()).contains("first checkpoint"));
+
+        cluster.primary().failover.setAwaitsCheckpoint(false);
+        cluster.run(2_000);
+        assertThat(standbys()).allMatch(node -> node.failover.whyNeeded().isEmpty());
+    }
+
+    @Test
     void aRestoredMemberDoesNotElectOneThatLacksCommits() {
         start("a", "a");
         Node primary = cluster.primary();

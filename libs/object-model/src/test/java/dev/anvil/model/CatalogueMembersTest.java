@@ -44,7 +44,7 @@ class CatalogueMembersTest {
     private static CatalogueMembers members(Standby third) {
         List<Standby> standbys = List.of(standby("b", State.SYNCHRONOUS, Role.VOTER), third);
         return CatalogueMembers.of(
-                List.of(new CatalogueServer(List.of(), "a", "a", "/data", 0, 0L, 1, 2, standbys, false)));
+                List.of(new CatalogueServer(List.of(), "a", "a", "/data", 0, 0L, 1, 2, standbys, "")));
     }
 
     private static Standby standby(String address, State state, Role role) {

@@ -32,7 +32,7 @@ public final class CopiesProtoConverter {
                 .setAddress(server.address())
                 .setFolder(server.folder())
                 .setSizeBytes(server.sizeBytes())
-                .setStarting(server.starting())
+                .setPrimaryProblem(server.primaryProblem())
                 .setQuorum(server.quorum())
                 .setWantedStandbys(server.wantedStandbys());
         Optional.ofNullable(server.freeBytes()).ifPresent(message::setFreeBytes);
@@ -105,7 +105,7 @@ public final class CopiesProtoConverter {
                 message.getStandbysList().stream()
                         .map(CopiesProtoConverter::standby)
                         .toList(),
-                message.getStarting());
+                message.getPrimaryProblem());
     }
 
     private static Standby standby(StandbyDescription message) {

@@ -140,7 +140,7 @@ public final class CatalogueCopiesReader {
                 quorum,
                 location.required("wantedStandbys").asInt(),
                 standbys.toList(),
-                location.path("starting").asBoolean(false));
+                location.path("primaryProblem").asString(""));
     }
 
     private static Standby standby(ResultSet row, SynchronousStandbyNames synchronous) throws SQLException {

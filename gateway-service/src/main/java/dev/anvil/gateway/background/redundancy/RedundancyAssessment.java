@@ -514,8 +514,8 @@ final class RedundancyAssessment {
     }
 
     private static String noFailover(CatalogueServer server) {
-        if (server.starting() && server.unreadyMembers().isEmpty()) {
-            return "The primary of the catalogue, " + server.host() + ", is still starting";
+        if (!server.primaryProblem().isEmpty() && server.unreadyMembers().isEmpty()) {
+            return "The primary of the catalogue, " + server.host() + ", is not ready: " + server.primaryProblem();
         }
         return "The catalogue survives no further failure without "
                 + server.unreadyMembers().stream().map(Standby::name).distinct().collect(Collectors.joining(" and "));

@@ -375,15 +375,24 @@ class RedundancyReporterTest {
     }
 
     @Test
-    void aStartingPrimaryIsNamedAndNoNodeMayFail() {
+    void aPrimaryThatIsNotReadyIsNamedAndNoNodeMayFail() {
         useThreeNodes();
         servers = List.of(new CatalogueServer(
-                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, 2, 2, List.of(voter(1), voter(2)), true));
+                List.of("regional"),
+                "node0",
+                "node0:1",
+                "/postgres",
+                1,
+                1L,
+                2,
+                2,
+                List.of(voter(1), voter(2)),
+                "it cannot vote yet"));
 
         RedundancyReport report = reporter.report();
 
         assertThat(report.nodes()).isZero();
-        assertThat(report.text()).contains("The primary of the catalogue, node0, is still starting");
+        assertThat(report.text()).contains("The primary of the catalogue, node0, is not ready: it cannot vote yet");
     }
 
     private void expect(State state, String text, String... findings) {
@@ -402,7 +411,7 @@ class RedundancyReporterTest {
 
     private void useMembers(int quorum, Standby... members) {
         servers = List.of(new CatalogueServer(
-                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members), false));
+                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members), ""));
     }
 
     private static Standby voter(int node) {

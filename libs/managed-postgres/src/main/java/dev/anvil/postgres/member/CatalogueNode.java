@@ -242,8 +242,17 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 server.keepLogFor(current.membersBehind());
                 current.followed(makesProgress, !makesProgress && server.needsRemovedLog(upstream.port()));
             }
-            case FailoverStep.Promote(int timeline) -> current.promoted(server.promote(timeline, current.roster()));
+            case FailoverStep.Promote(int timeline) -> {
+                MemberServer.Promotion promotion = server.promote(timeline, current.roster());
+                current.setAwaitsCheckpoint(current.awaitsCheckpoint() || !promotion.wroteBuffers());
+                current.promoted(promotion.forks());
+            }
             case FailoverStep.Supervise supervise -> {
+                if (current.awaitsCheckpoint()
+                        && server.hasReplayedCheckpoint(
+                                supervise.roster().term().number())) {
+                    current.setAwaitsCheckpoint(false);
+                }
                 MemberServer.Progress progress = server.supervise(supervise, location.of(current));
                 current.supervised(supervise, progress.endOfLog(), progress.standbys());
             }
@@ -652,7 +661,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         connections.prepareStop();
     }
 
-    /** Returns why the other nodes cannot serve without this one. It asks no other node, so it delays no stop. */
+    /** Returns why the other nodes still need this one. It asks no other node, so it delays no stop. */
     Optional<String> outageAfterStop() {
         Failover current = failover;
         Roster roster = current.roster();
@@ -663,13 +672,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         if (!roster.hasFailover()) {
             return MetadataNodes.in(view.get()).stream()
                             .anyMatch(node -> !node.toString().equals(options.address()))
-                    ? Optional.of("it has the only catalogue")
+                    ? Optional.of("it has the only catalogue, so requests fail")
                     : Optional.empty();
         }
-        return current.primaryStatus()
-                .filter(primary -> primary.serves() && !roster.servesWithout(id, primary.current()))
-                .map(_ -> "another member of the catalogue is away or behind. Start this node again,"
-                        + " or bring back that member");
+        return current.whyNeeded();
     }
 
     private static boolean othersCanServe(Failover current) {

@@ -41,7 +41,7 @@ final class MemberLocation {
                 .put("folder", folder.toString())
                 .put("freeBytes", freeBytes)
                 .put("capacityBytes", store.getTotalSpace())
-                .put("starting", failover.status().starting())
+                .put("primaryProblem", problemOfPrimary(failover))
                 .put("wantedStandbys", Roster.SIZE - 1);
         Set<String> current =
                 failover.primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());
@@ -64,5 +64,16 @@ final class MemberLocation {
             }
         }
         return location.toString();
+    }
+
+    private static String problemOfPrimary(Failover failover) {
+        MemberStatus own = failover.status();
+        if (!own.failure().isEmpty()) {
+            return own.failure();
+        }
+        if (failover.awaitsCheckpoint()) {
+            return "its first checkpoint is outstanding, so a member that restarts may need a new copy";
+        }
+        return own.starting() ? "it is still starting" : "";
     }
 }

@@ -63,6 +63,9 @@ final class MemberServer {
     /** Standbys have the quorum too, so that the first commit after a promotion waits. */
     private static final StandbySettings BEFORE_PROMOTION = new StandbySettings(quorumOf(1), "", false, false);
 
+    /** @param forks where the new timeline leaves the earlier ones */
+    record Promotion(List<LogPosition> forks, boolean wroteBuffers) {}
+
     record Progress(long endOfLog, Map<String, Long> standbys) {}
 
     private final PostgresFolder folder;
@@ -254,19 +257,22 @@ final class MemberServer {
         }
     }
 
-    /** Returns where the new timeline leaves the earlier ones. */
-    List<LogPosition> promote(int timeline, Roster roster) throws IOException, SQLException, InterruptedException {
+    Promotion promote(int timeline, Roster roster) throws IOException, SQLException, InterruptedException {
         promoted = true;
         // The slots then begin at a checkpoint before the fork, from which a rewound member replays.
         session().keepLogFor(SLOT_PREFIX, slotsFor(roster));
         TimelineFiles.of(folder).skipTo(timeline);
-        standby().promote(session());
+        boolean wroteBuffers = standby().promote(session());
         int actual = address.timeline();
         if (actual != timeline) {
             throw new IOException("PostgreSQL has chosen timeline " + actual + " instead of " + timeline);
         }
         session().writeToLog();
-        return TimelineFiles.of(folder).forks(timeline);
+        return new Promotion(TimelineFiles.of(folder).forks(timeline), wroteBuffers);
+    }
+
+    boolean hasReplayedCheckpoint(int timeline) throws SQLException {
+        return session().hasReplayedCheckpoint(timeline);
     }
 
     Progress supervise(FailoverStep.Supervise step, String location)

@@ -138,6 +138,14 @@ public final class ControlSession implements AutoCloseable {
                 """, slot);
     }
 
+    /** Returns whether this timeline has a complete checkpoint, which all connected standbys have replayed. */
+    public boolean hasReplayedCheckpoint(int timeline) {
+        return jdbc.sql("""
+                select timeline_id = ?
+                    and not exists (select from pg_stat_replication where replay_lsn <= checkpoint_lsn)
+                from pg_control_checkpoint()""").param(timeline).query(Boolean.class).single();
+    }
+
     /** Returns the names that the segments from this position on have on the timeline of this primary. */
     List<String> segmentsFrom(long position) {
         return jdbc.sql("select pg_walfile_name('0/0'::pg_lsn + start) from generate_series(?, ?, ?) start")

@@ -135,13 +135,18 @@ public final class Standby {
         await(session::waitsForLog, session, "the replay of the log");
     }
 
-    /** Returns when the server, which must have replayed its whole log, is a primary. */
-    public void promote(ControlSession session) throws IOException, InterruptedException {
+    /**
+     * Makes a primary of the server, which must have replayed its whole log. Returns false if it could not write its
+     * buffers first.
+     */
+    public boolean promote(ControlSession session) throws IOException, InterruptedException {
+        boolean wroteBuffers = true;
         try {
             // A running restartpoint would delay the first checkpoint. Until that begins, PostgreSQL omits page images
             // that other standbys need in order to restart from a later checkpoint of the former primary (ADR 75).
             session.completeRestartpoint(RESTARTPOINT_TIMEOUT);
         } catch (DataAccessException e) {
+            wroteBuffers = false;
             LOG.warn(
                     "PostgreSQL is promoted before it has written its buffers. A standby may need a new copy if you"
                             + " restart it before the next 'checkpoint complete' in {}: {}",
@@ -150,6 +155,7 @@ public final class Standby {
         }
         session.beginPromotion();
         await(session::isPrimary, session, "the promotion");
+        return wroteBuffers;
     }
 
     private void configure(Optional<Upstream> wanted) throws IOException, InterruptedException {

@@ -331,7 +331,7 @@ class CatalogueNodeIT {
     }
 
     @Test
-    void aSlowRestartpointDoesNotPreventAFailover() throws Exception {
+    void aSlowRestartpointDelaysTheNextStopButNotTheFailover() throws Exception {
         TestNode former = primary();
         List<TestNode> standbys = new ArrayList<>(nodes);
         standbys.remove(former);
@@ -349,11 +349,21 @@ class CatalogueNodeIT {
 
             assertThat(log.list).anyMatch(event -> event.getMessage().contains("may need a new copy"));
             assertThat(awaitBusyCheckpointers(standbys)).isEqualTo(checkpointers);
+
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> primary().copies().primaryProblem().contains("first checkpoint"));
+            awaitWrites();
+            assertThat(primary().copies().primaryProblem()).contains("first checkpoint");
         } finally {
             logger.detachAppender(log);
             signal("CONT", checkpointers);
         }
         former.start();
+        await().atMost(LIMIT).ignoreExceptions().until(() -> primary().copies().survivesLossOfANode());
+        await().atMost(LIMIT)
+                .until(() -> nodes.stream()
+                        .allMatch(node -> node.node().outageAfterStop().isEmpty()));
     }
 
     private static void signal(String name, List<String> processes) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.raft.RaftNetwork.Kind;
 import dev.anvil.failover.v1.RaftRequest;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.nio.file.Path;
@@ -42,22 +43,68 @@ class EmptyRaftLogIT {
                         .contains(third.address.toString(), "it cannot vote yet");
             });
 
+            List<TestNode> voters = List.of(first, second);
+            awaitWarnings(voters);
+
+            // The third member can win an election, because the others store its proposal.
+            voters.forEach(voter -> voter.refuses = request -> asksForVote(third, request));
+            await().pollInSameThread().atMost(LIMIT.multipliedBy(3)).until(() -> handOver(voters, third));
+
+            await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
+                CatalogueServer server = first.copies();
+                assertThat(server.unreadyMembers()).isEmpty();
+                assertThat(server.primaryProblem()).contains("it cannot vote yet");
+                assertThat(server.survivesLossOfANode()).isFalse();
+            });
+            awaitWarnings(voters);
+
             nodes.forEach(node -> node.refuses = _ -> false);
 
-            await().atMost(LIMIT)
-                    .ignoreExceptions()
-                    .until(() -> first.copies().unreadyMembers().isEmpty());
+            await().atMost(LIMIT).ignoreExceptions().until(() -> first.copies().survivesLossOfANode());
         }
     }
 
-    /** A member that knows no leader sends only these two kinds. */
+    private static void awaitWarnings(List<TestNode> voters) {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(voters)
+                        .allSatisfy(voter -> assertThat(
+                                        voter.node().outageAfterStop().orElse(""))
+                                .contains("it cannot vote yet")));
+    }
+
+    /** Restarts the primary, and returns whether the successor has won. A starting member lets it go first. */
+    private static boolean handOver(List<TestNode> voters, TestNode successor) throws Exception {
+        TestNode primary = isPrimary(voters.getFirst()) ? voters.getFirst() : voters.getLast();
+        TestNode standby = voters.get(1 - voters.indexOf(primary));
+        standby.close();
+        standby.startsServices = false;
+        standby.start().node().completeStart();
+        primary.node().handOver();
+        primary.close();
+        primary.startsServices = true;
+        primary.start().node().completeStart();
+        standby.startServices();
+        return isPrimary(successor);
+    }
+
+    private static boolean isPrimary(TestNode node) {
+        return node.node()
+                .roster()
+                .primary()
+                .filter(primary -> primary.address().equals(node.address.toString()))
+                .isPresent();
+    }
+
+    /** A member that knows no leader sends only proposals and requests for votes. */
     private static boolean mayComeFrom(TestNode node, RaftRequest request) {
-        Kind kind = Kind.valueOf(request.getKind());
-        return kind == Kind.PROPOSAL
-                || (kind == Kind.REQUEST_VOTE
-                        && node.node().roster().listed().stream()
-                                .filter(member -> member.address().equals(node.address.toString()))
-                                .map(CatalogueMember::id)
-                                .anyMatch(request.getMessage().toStringUtf8()::contains));
+        return Kind.valueOf(request.getKind()) == Kind.PROPOSAL || asksForVote(node, request);
+    }
+
+    private static boolean asksForVote(TestNode node, RaftRequest request) {
+        return Kind.valueOf(request.getKind()) == Kind.REQUEST_VOTE
+                && node.node().roster().listed().stream()
+                        .filter(member -> member.address().equals(node.address.toString()))
+                        .map(CatalogueMember::id)
+                        .anyMatch(request.getMessage().toStringUtf8()::contains);
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param freeBytes the free space of its file system; null for an external server
  * @param quorum the number of standbys for which a commit waits
  * @param wantedStandbys the number of synchronous standbys that it should have
- * @param starting whether the node of an elected primary has yet to start its services
+ * @param primaryProblem why an elected primary is not ready for the loss or the restart of a member, or empty
  */
 public record CatalogueServer(
         List<String> databases,
@@ -26,7 +26,7 @@ public record CatalogueServer(
         int quorum,
         int wantedStandbys,
         List<Standby> standbys,
-        boolean starting) {
+        String primaryProblem) {
     /**
      * A copy of the server.
      *
@@ -145,7 +145,7 @@ public record CatalogueServer(
             int quorum,
             int wantedStandbys,
             List<Standby> standbys) {
-        this(databases, host, "", folder, sizeBytes, freeBytes, quorum, wantedStandbys, standbys, false);
+        this(databases, host, "", folder, sizeBytes, freeBytes, quorum, wantedStandbys, standbys, "");
     }
 
     public boolean hasFailover() {
@@ -169,7 +169,7 @@ public record CatalogueServer(
      * members but one, also while there are four, and the winner needs a standby.
      */
     public boolean survivesLossOfANode() {
-        return !starting
+        return primaryProblem.isEmpty()
                 && unreadyMembers().isEmpty()
                 && standbys.stream().filter(Standby::canTakeOver).count() > 1;
     }
@@ -224,6 +224,6 @@ public record CatalogueServer(
 
     public CatalogueServer withStandbys(List<Standby> others) {
         return new CatalogueServer(
-                databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others, starting);
+                databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others, primaryProblem);
     }
 }
