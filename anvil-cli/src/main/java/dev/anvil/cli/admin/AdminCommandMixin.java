@@ -26,8 +26,12 @@ final class AdminCommandMixin {
         T send(AdminClient server) throws X;
     }
 
+    GatewayConnection connect() {
+        return connection.open();
+    }
+
     <T, X extends Exception> T send(Request<T, X> request) throws X {
-        try (GatewayConnection server = connection.open()) {
+        try (GatewayConnection server = connect()) {
             return request.send(server.administration());
         }
     }

@@ -2,11 +2,15 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
+import dev.anvil.client.BlobVerification;
 import dev.anvil.client.CatalogueVerificationResult;
 import dev.anvil.client.CatalogueVerifier;
+import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -19,8 +23,8 @@ import picocli.CommandLine.Option;
         description = "Compare the catalogue of the region with its drives, and report missing and orphaned shards.",
         footer = {
             "",
-            "Changes nothing, and can run while clients are served. The exit code is 3 if a blob cannot be",
-            "read any more or a drive did not answer."
+            "Can run while clients are served. Without --contents, it reads no shards and changes nothing.",
+            "The exit code is 3 if a blob is lost or uncertain, or if a drive did not answer."
         })
 final class VerifyCatalogueCommand implements Callable<Integer> {
     @Mixin
@@ -34,17 +38,52 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
                     "The maximum number of damaged blobs, and of orphaned shards per drive, to list (default: ${DEFAULT-VALUE}).")
     private int limit;
 
+    @Option(
+            names = "--contents",
+            description =
+                    "Read every shard and verify its checksums. Damaged shards are repaired. Clients have priority,"
+                            + " and a large store takes days.")
+    private boolean contents;
+
+    @Option(names = "--resume", description = "Continue an interrupted run of --contents, with its findings.")
+    private boolean resume;
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         CatalogueVerificationResult verification;
         try (StatusLine status = new StatusLine()) {
-            verification = admin.send(server -> new CatalogueVerifier(server, Math.max(0, limit), status::show).run());
+            verification = contents || resume
+                    ? verifyContents(status)
+                    : admin.send(server -> new CatalogueVerifier(server, Math.max(0, limit), status::show).run());
         }
         admin.show(verification, result -> text(result, driveNames()));
         return verification.blobs().lost() + verification.blobs().uncertain() == 0
                         && verification.silent().isEmpty()
                 ? 0
                 : 3;
+    }
+
+    private CatalogueVerificationResult verifyContents(StatusLine status) throws IOException {
+        try (GatewayConnection connection = admin.connect()) {
+            AdminClient server = connection.administration();
+            BlobVerification blobs = new BlobVerification(true, Math.max(0, limit));
+            SavedVerification saved = new SavedVerification(System.getenv(), connection.address());
+            if (resume) {
+                saved.restore(blobs);
+            }
+            HumanReadableBytes used = new HumanReadableBytes(DriveCommands.drivesOf(Listings.nodes(server)).stream()
+                    .mapToLong(listed -> listed.drive().usedBytes())
+                    .sum());
+            while (blobs.hasNext()) {
+                saved.save(blobs);
+                blobs.next(server);
+                status.show("checked %,d blobs, and read %s of at most %s; --resume continues after an interruption"
+                        .formatted(blobs.blobs(), new HumanReadableBytes(blobs.readBytes()), used));
+            }
+            CatalogueVerificationResult result = new CatalogueVerifier(server, blobs, status::show).run();
+            saved.delete();
+            return result;
+        }
     }
 
     private Map<String, String> driveNames() {
@@ -110,6 +149,10 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
                             .formatted());
             text.append(
                     " written after the backup are orphaned. They are not deleted until `anvil admin sweep resume`.");
+        }
+        if (!verification.contentsRead()) {
+            text.append("%nThe contents were not read. `anvil admin verify --contents` finds corrupt bytes too."
+                    .formatted());
         }
         return text.append(verification.fine() ? "%nno problems found".formatted() : "")
                 .toString();

@@ -1,14 +1,13 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.cli.connection.CacheFolder;
 import dev.anvil.datafolder.EnvFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Stores the ids of running uploads, so that the same command can resume them. If the file has changed, a new upload is
@@ -17,15 +16,10 @@ import java.util.UUID;
 final class ResumableUploads {
     private static final String UPLOAD_ID = "UPLOAD_ID";
 
-    private final Path folder;
+    private final CacheFolder folder;
 
     ResumableUploads(Map<String, String> environment) {
-        String cache = environment.get("XDG_CACHE_HOME");
-        this.folder = (cache != null && !cache.isBlank()
-                        ? Path.of(cache)
-                        : Path.of(environment.getOrDefault("HOME", "."), ".cache"))
-                .resolve("anvil")
-                .resolve("uploads");
+        this.folder = CacheFolder.of(environment, "uploads");
     }
 
     /** Returns the entry for the upload of a file to a target. */
@@ -35,7 +29,7 @@ final class ResumableUploads {
         FileTime modified = Files.getLastModifiedTime(source);
         String identity =
                 server + "\n" + target + "\n" + source.toRealPath() + "\n" + sizes + "\n" + modified + "\n" + changed;
-        return folder.resolve(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + ".env");
+        return folder.file(identity, ".env");
     }
 
     Optional<String> find(Path entry) throws IOException {
@@ -43,7 +37,7 @@ final class ResumableUploads {
     }
 
     void save(Path entry, String uploadId) throws IOException {
-        Files.createDirectories(folder);
+        Files.createDirectories(folder.path());
         new EnvFile(Map.of(UPLOAD_ID, uploadId)).write(entry);
     }
 

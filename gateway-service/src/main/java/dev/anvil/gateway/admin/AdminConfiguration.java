@@ -11,6 +11,7 @@ import dev.anvil.gateway.protocol.iam.AdministratorIamExecutor;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.MembershipLink;
 import io.grpc.Channel;
+import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -29,8 +30,12 @@ class AdminConfiguration {
 
     @Bean
     Verification verification(
-            Channel metadata, StampCache stamps, MembershipLink membership, ServiceChannelFactory channels) {
-        return new Verification(metadata, stamps, membership::current, channels::open);
+            Channel metadata,
+            StampCache stamps,
+            MembershipLink membership,
+            ServiceChannelFactory channels,
+            InstantSource clock) {
+        return new Verification(metadata, stamps, membership::current, channels::open, clock);
     }
 
     @Bean

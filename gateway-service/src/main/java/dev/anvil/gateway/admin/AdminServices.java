@@ -225,6 +225,7 @@ class AdminServices {
     BindableService verificationAdmin(Verification verification) {
         return new AdminServiceBuilder(VerificationAdminGrpc.getServiceDescriptor())
                 .view(VerificationAdminGrpc.getVerifyBlobsMethod(), verification::verifyBlobs)
+                .view(VerificationAdminGrpc.getVerifyContentsMethod(), verification::verifyContents)
                 .view(VerificationAdminGrpc.getFindObjectsOfBlobsMethod(), backends.blobs()::findObjectsOfBlobs)
                 .view(VerificationAdminGrpc.getVerifyDriveMethod(), verification::verifyDrive)
                 .build();

@@ -5,6 +5,8 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.DamagedBlob;
+import dev.anvil.admin.v1.MissingShard;
+import dev.anvil.admin.v1.SilentDrive;
 import dev.anvil.admin.v1.VerifyBlobsRequest;
 import dev.anvil.admin.v1.VerifyBlobsResponse;
 import dev.anvil.admin.v1.VerifyDriveRequest;
@@ -37,6 +39,7 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +48,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The pages of {@code anvil admin verify}. It compares as the audit and the sweep do, but changes nothing. */
+/**
+ * The pages of {@code anvil admin verify}. It compares as the audit and the sweep do, but changes nothing. Only
+ * {@link ContentVerification} reads the shards, and has the damaged ones repaired.
+ */
 final class Verification implements AutoCloseable {
     private static final int MAX_BLOBS = 1_000;
     private static final int DEFAULT_BLOBS = 500;
@@ -55,13 +61,16 @@ final class Verification implements AutoCloseable {
 
     private final BlobCatalogueBlockingStub catalogue;
     private final StampCache stamps;
+    private final InstantSource clock;
     private final GrpcDriveContentsClient drives;
 
     Verification(
             Channel metadata,
             StampCache stamps,
             Supplier<ClusterView> view,
-            Function<HostPort, ManagedChannel> channels) {
+            Function<HostPort, ManagedChannel> channels,
+            InstantSource clock) {
+        this.clock = clock;
         this.catalogue = BlobCatalogueGrpc.newBlockingStub(metadata);
         this.stamps = stamps;
         this.drives = new GrpcDriveContentsClient(
@@ -74,50 +83,68 @@ final class Verification implements AutoCloseable {
                 DRIVE_DEADLINE);
     }
 
-    /** Compares a page of the blobs in the catalogue with the drives. */
-    VerifyBlobsResponse verifyBlobs(VerifyBlobsRequest request) {
+    /** Reads the next units of the blobs in the catalogue. */
+    VerifyBlobsResponse verifyContents(VerifyBlobsRequest request) {
+        return new ContentVerification(catalogue, drives).verify(request, pageOf(request), clock.instant());
+    }
+
+    private ListPlacementsResponse pageOf(VerifyBlobsRequest request) {
         if (request.getLimit() > MAX_BLOBS) {
             throw ServiceFailure.invalid("a page has at most " + MAX_BLOBS + " blobs");
         }
-        ListPlacementsResponse page = callOnce(() -> catalogue.listPlacements(ListPlacementsRequest.newBuilder()
+        return callOnce(() -> catalogue.listPlacements(ListPlacementsRequest.newBuilder()
                 .setAfter(request.getAfter())
                 .setLimit(request.getLimit() == 0 ? DEFAULT_BLOBS : request.getLimit())
                 .build()));
+    }
+
+    /** Compares a page of the blobs in the catalogue with the drives. */
+    VerifyBlobsResponse verifyBlobs(VerifyBlobsRequest request) {
+        ListPlacementsResponse page = pageOf(request);
         List<BlobPlacement> blobs =
                 page.getBlobsList().stream().map(BlobProtoConverter::placement).toList();
+        Set<ShardPlacement> damaged = new HashSet<>();
         PlacementComparison comparison = PlacementComparison.of(
-                blobs.stream().flatMap(blob -> blob.shards().values().stream()), this::missingOrCorrupt);
+                blobs.stream().flatMap(blob -> blob.shards().values().stream()), (drive, shards) -> {
+                    GrpcDriveContentsClient.Check check = drives.check(drive, shards);
+                    check.damaged().forEach(shard -> damaged.add(new ShardPlacement(drive, shard)));
+                    return check.missing();
+                });
         VerifyBlobsResponse.Builder response =
                 VerifyBlobsResponse.newBuilder().setBlobs(blobs.size()).setMore(page.getMore());
-        comparison
-                .silent()
-                .forEach((drive, e) -> response.addSilentBuilder()
-                        .setDriveId(drive.toString())
-                        .setProblem(failureOf(drive, e).message()));
+        comparison.silent().forEach((drive, e) -> response.addSilent(silent(drive, e)));
         for (BlobPlacement blob : blobs) {
             response.setNext(IdBytesConverter.of(blob.blob()));
-            damageOf(blob, comparison).ifPresent(response::addDamaged);
+            damageOf(blob, comparison, damaged).ifPresent(response::addDamaged);
         }
         return response.build();
     }
 
-    private Set<ShardId> missingOrCorrupt(DriveId drive, List<ShardId> shards) {
-        Set<ShardId> unusable = new HashSet<>(drives.missing(drive, shards));
-        unusable.addAll(drives.report(drive).corrupt());
-        return unusable;
+    static SilentDrive silent(DriveId drive, ShardException failure) {
+        return SilentDrive.newBuilder()
+                .setDriveId(drive.toString())
+                .setProblem(failureOf(drive, failure).message())
+                .build();
     }
 
-    private Optional<DamagedBlob> damageOf(BlobPlacement blob, PlacementComparison comparison) {
+    static MissingShard missing(int slot, ShardPlacement shard, boolean damaged) {
+        return MissingShard.newBuilder()
+                .setSlot(slot)
+                .setDriveId(shard.drive().toString())
+                .setShardId(IdBytesConverter.of(shard.shard()))
+                .setDamaged(damaged)
+                .build();
+    }
+
+    private Optional<DamagedBlob> damageOf(
+            BlobPlacement blob, PlacementComparison comparison, Set<ShardPlacement> damaged) {
         DamagedBlob.Builder damage = DamagedBlob.newBuilder().setBlobId(IdBytesConverter.of(blob.blob()));
         for (int slot = 0; slot < blob.slots(); slot++) {
             ShardPlacement shard = blob.shards().get(slot);
             if (shard == null) {
                 damage.addMissingBuilder().setSlot(slot);
             } else if (comparison.isMissing(shard)) {
-                damage.addMissingBuilder()
-                        .setSlot(slot)
-                        .setDriveId(shard.drive().toString())
-                        .setShardId(IdBytesConverter.of(shard.shard()));
+                damage.addMissing(missing(slot, shard, damaged.contains(shard)));
             } else if (comparison.silent().containsKey(shard.drive())) {
                 damage.setUnknown(damage.getUnknown() + 1);
             } else {

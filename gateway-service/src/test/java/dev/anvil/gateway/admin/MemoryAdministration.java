@@ -94,7 +94,8 @@ public final class MemoryAdministration {
                                 metadata,
                                 new StampCache(metadata, gateway.clock),
                                 () -> ClusterView.EMPTY,
-                                _ -> metadata)),
+                                _ -> metadata,
+                                gateway.clock)),
                         services.auditAdmin(),
                         services.trafficAdmin())
                 .map(BindableService::bindService)

@@ -2,8 +2,11 @@
 package dev.anvil.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.DamagedBlob;
+import dev.anvil.admin.v1.MissingShard;
 import dev.anvil.admin.v1.OrphanedShard;
 import dev.anvil.admin.v1.VerifyBlobsRequest;
 import dev.anvil.admin.v1.VerifyBlobsResponse;
@@ -19,6 +22,7 @@ import dev.anvil.metadata.v1.ClassifyShardsResponse;
 import dev.anvil.metadata.v1.DescribeCatalogueResponse;
 import dev.anvil.metadata.v1.ListPlacementsResponse;
 import dev.anvil.metadata.v1.LookUpBlobsResponse;
+import dev.anvil.metadata.v1.NoteBrokenShardsResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -38,6 +42,8 @@ import dev.anvil.storage.v1.ListCorruptShardsResponse;
 import dev.anvil.storage.v1.ListShardsResponse;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
+import dev.anvil.storage.v1.VerifyUnitsRequest;
+import dev.anvil.storage.v1.VerifyUnitsResponse;
 import io.grpc.HandlerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -48,18 +54,36 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.ServerCalls;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VerificationTest {
-    private final DriveId drive = DriveId.create();
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final int UNIT = 4096;
+    private static final int STRIPES = 3 * ContentVerification.UNITS_PER_DRIVE;
+
+    private final List<DriveId> three = List.of(DriveId.create(), DriveId.create(), DriveId.create());
+    private final DriveId drive = three.getFirst();
+    private final List<BlobLayout> stored = new CopyOnWriteArrayList<>();
+    private final Map<ByteString, Set<Integer>> badStripes = new ConcurrentHashMap<>();
+    private final Set<ByteString> reported = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger readUnits = new AtomicInteger();
+    private volatile Runnable duringRead = () -> {};
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
     private final Server server;
     private final ManagedChannel channel;
@@ -85,13 +109,14 @@ class VerificationTest {
                 "",
                 NodeState.UP,
                 Instant.EPOCH,
-                List.of(new DriveView(drive, 100, 0, true, true)),
+                three.stream().map(id -> new DriveView(id, 100, 0, true, true)).toList(),
                 false);
         verification = new Verification(
                 channel,
                 new StampCache(channel, () -> Instant.EPOCH),
                 () -> ClusterView.of(1, false, List.of(node)),
-                _ -> channel);
+                _ -> channel,
+                () -> NOW);
         answer(
                 BlobCatalogueGrpc.getDescribeCatalogueMethod(),
                 _ -> DescribeCatalogueResponse.newBuilder()
@@ -107,7 +132,7 @@ class VerificationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false, 1", "true, false, 0", "false, true, 0"})
+    @CsvSource({"false, false, 1", "true, false, 0", "true, true, 0"})
     void eachSlotOfABlobIsPresentMissingOrUnknown(boolean missing, boolean corrupt, int present) {
         ShardPlacement here = new ShardPlacement(drive, ShardId.create(Instant.now()));
         ShardPlacement away = new ShardPlacement(DriveId.create(), ShardId.create(Instant.now()));
@@ -123,11 +148,7 @@ class VerificationTest {
                 ShardServiceGrpc.getCheckShardsMethod(),
                 _ -> CheckShardsResponse.newBuilder()
                         .addAllMissing(missing ? ids : List.of())
-                        .build());
-        answer(
-                ShardServiceGrpc.getListCorruptShardsMethod(),
-                _ -> ListCorruptShardsResponse.newBuilder()
-                        .addAllShardIds(corrupt ? ids : List.of())
+                        .addAllDamaged(corrupt ? ids : List.of())
                         .build());
 
         VerifyBlobsResponse page = verifyBlobs(new BlobStatus.Live(blob, 0));
@@ -135,6 +156,8 @@ class VerificationTest {
         assertThat(page.getDamaged(0).getPresent()).isEqualTo(present);
         assertThat(page.getDamaged(0).getUnknown()).isOne();
         assertThat(page.getDamaged(0).getMissingList()).hasSize(2 - present);
+        assertThat(page.getDamaged(0).getMissingList().stream().anyMatch(MissingShard::getDamaged))
+                .isEqualTo(corrupt);
         assertThat(page.getSilent(0).getProblem()).isEqualTo("drive " + away.drive() + " belongs to no reachable node");
         assertThat(verifyBlobs(new BlobStatus.Unknown()).getDamagedList())
                 .as("a blob that was deleted meanwhile")
@@ -170,6 +193,132 @@ class VerificationTest {
         assertThat(page.getOrphanedList()).extracting(OrphanedShard::getLength).containsExactly(7L);
         assertThat(page.getNext()).isEqualTo(referenced);
         assertThat(page.getCatalogueWentBack()).isEqualTo(wentBack);
+    }
+
+    @Test
+    void contentsAreJudgedByTheWeakestStripeOfAllCalls() {
+        BlobLayout intact = store(NOW.minusSeconds(3));
+        BlobLayout decodable = store(NOW.minusSeconds(2));
+        BlobLayout lost = store(NOW.minusSeconds(1));
+        var _ = store(NOW.plusSeconds(3_600));
+        damage(decodable, 0, 0);
+        damage(decodable, 1, 1);
+        damage(decodable, 2, STRIPES - 1);
+        damage(lost, 0, 5, STRIPES - 1);
+        damage(lost, 2, 5);
+
+        List<VerifyBlobsResponse> pages = verifyContents();
+
+        assertThat(readUnits)
+                .as("the units of the blobs that existed at the start")
+                .hasValue(3 * 3 * STRIPES);
+        assertThat(pages.stream().mapToInt(VerifyBlobsResponse::getBlobs).sum()).isEqualTo(3);
+        assertThat(pages.stream().mapToLong(VerifyBlobsResponse::getReadBytes).sum())
+                .isEqualTo(3 * intact.length() * 3 / 2);
+        assertThat(pages)
+                .flatMap(VerifyBlobsResponse::getDamagedList)
+                .extracting(DamagedBlob::getBlobId, DamagedBlob::getPresent, DamagedBlob::getMissingCount)
+                .containsExactly(
+                        tuple(IdBytesConverter.of(decodable.blob()), 2, 3),
+                        tuple(IdBytesConverter.of(lost.blob()), 1, 2));
+        assertThat(reported).isEqualTo(badStripes.keySet());
+    }
+
+    @Test
+    void shardsThatAreReplacedDuringTheReadAreNoDamage() {
+        BlobLayout old = store(NOW);
+        old.shards().keySet().forEach(slot -> damage(old, slot, 0));
+        BlobLayout moved = old.withShards(newShards());
+        duringRead = () -> stored.set(0, moved);
+
+        assertThat(verifyContents())
+                .flatMap(VerifyBlobsResponse::getDamagedList)
+                .isEmpty();
+
+        assertThat(readUnits).hasValue(3 * (ContentVerification.UNITS_PER_DRIVE + STRIPES));
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void unitsOnASilentDriveAreUnknown() {
+        BlobLayout blob = store(NOW);
+        Map<Integer, ShardPlacement> shards = new HashMap<>(blob.shards());
+        shards.put(2, new ShardPlacement(DriveId.create(), ShardId.create(NOW)));
+        stored.set(0, blob.withShards(shards));
+        damage(blob, 0, 7);
+
+        VerifyBlobsResponse last = verifyContents().getLast();
+
+        assertThat(last.getSilentList()).hasSize(1);
+        assertThat(last.getDamaged(0).getPresent()).isOne();
+        assertThat(last.getDamaged(0).getUnknown()).isOne();
+        assertThat(reported).isEqualTo(badStripes.keySet());
+    }
+
+    private BlobLayout store(Instant created) {
+        stored.add(new BlobLayout(
+                BlobId.create(created), 2L * UNIT * STRIPES, new RedundancyScheme(2, 1), UNIT, newShards()));
+        return stored.getLast();
+    }
+
+    private Map<Integer, ShardPlacement> newShards() {
+        return three.stream()
+                .collect(Collectors.toMap(three::indexOf, id -> new ShardPlacement(id, ShardId.create(NOW))));
+    }
+
+    private void damage(BlobLayout blob, int slot, Integer... stripes) {
+        badStripes.put(IdBytesConverter.of(blob.shard(slot).orElseThrow().shard()), Set.of(stripes));
+    }
+
+    private List<VerifyBlobsResponse> verifyContents() {
+        answer(BlobCatalogueGrpc.getListPlacementsMethod(), request -> {
+            ListPlacementsResponse.Builder page = ListPlacementsResponse.newBuilder();
+            stored.stream()
+                    .map(blob -> BlobProtoConverter.message(new BlobPlacement(blob.blob(), 3, blob.shards())))
+                    .filter(blob ->
+                            ByteString.unsignedLexicographicalComparator().compare(blob.getBlobId(), request.getAfter())
+                                    > 0)
+                    .forEach(page::addBlobs);
+            return page.build();
+        });
+        answer(
+                BlobCatalogueGrpc.getLookUpBlobsMethod(),
+                request -> LookUpBlobsResponse.newBuilder()
+                        .addAllBlobs(stored.stream()
+                                .filter(blob -> request.getBlobIdsList().contains(IdBytesConverter.of(blob.blob())))
+                                .map(blob -> BlobProtoConverter.message(new BlobStatus.Live(blob, 0)))
+                                .toList())
+                        .build());
+        answer(BlobCatalogueGrpc.getNoteBrokenShardsMethod(), request -> {
+            reported.addAll(request.getShardIdsList());
+            return NoteBrokenShardsResponse.getDefaultInstance();
+        });
+        answer(ShardServiceGrpc.getVerifyUnitsMethod(), this::verifyUnits);
+        List<VerifyBlobsResponse> pages = new ArrayList<>();
+        VerifyBlobsResponse page = VerifyBlobsResponse.getDefaultInstance();
+        do {
+            int before = readUnits.get();
+            page = verification.verifyContents(VerifyBlobsRequest.newBuilder()
+                    .setAfter(page.getNext())
+                    .setPartial(page.getPartial())
+                    .setUntilMillis(page.getUntilMillis())
+                    .build());
+            assertThat(readUnits.get() - before).isLessThanOrEqualTo(3 * ContentVerification.UNITS_PER_DRIVE);
+            pages.add(page);
+        } while (page.getMore());
+        return pages;
+    }
+
+    private VerifyUnitsResponse verifyUnits(VerifyUnitsRequest request) {
+        duringRead.run();
+        VerifyUnitsResponse.Builder response = VerifyUnitsResponse.newBuilder();
+        for (VerifyUnitsRequest.Range range : request.getRangesList()) {
+            readUnits.addAndGet(range.getStripes());
+            IntStream.range(range.getFirstStripe(), range.getFirstStripe() + range.getStripes())
+                    .filter(badStripes.getOrDefault(range.getShardId(), Set.of())::contains)
+                    .forEach(response.addResultsBuilder()::addBadStripes);
+        }
+        return response.build();
     }
 
     private VerifyBlobsResponse verifyBlobs(BlobStatus afterwards) {

@@ -36,6 +36,7 @@ final class CallDeadlines implements ClientInterceptor {
             case "CountNodeShards", "GetDrainPreview", "GetRemovalPreview", "SetNodeState" -> 600;
             case "CallIamBatch", "CompleteUpload", "ConfigureBucket", "CopyObject", "ReencryptSecrets" -> 300;
             case "DeleteReplication", "PutReplication", "PutReplicationTarget", "ReadEvents" -> 90;
+            case "VerifyContents" -> 180;
             default ->
                 switch (String.valueOf(method.getServiceName())) {
                     case HistoryServiceGrpc.SERVICE_NAME, ObjectServiceGrpc.SERVICE_NAME -> 60;

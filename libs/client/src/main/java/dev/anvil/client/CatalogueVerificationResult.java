@@ -3,9 +3,18 @@ package dev.anvil.client;
 import java.time.Instant;
 import java.util.List;
 
-/** The result of comparing the catalogue with the drives. Long lists are truncated; the numbers include everything. */
+/**
+ * The result of comparing the catalogue with the drives. Long lists are truncated; the numbers include everything.
+ *
+ * @param contentsRead false if only the indexes of the drives were asked, which do not know of unnoticed damage
+ */
 public record CatalogueVerificationResult(
-        boolean fine, boolean catalogueWentBack, BlobCounts blobs, List<DriveFindings> drives, List<Silent> silent) {
+        boolean fine,
+        boolean contentsRead,
+        boolean catalogueWentBack,
+        BlobCounts blobs,
+        List<DriveFindings> drives,
+        List<Silent> silent) {
 
     public CatalogueVerificationResult {
         drives = List.copyOf(drives);
@@ -15,7 +24,8 @@ public record CatalogueVerificationResult(
     /**
      * @param fine all shards are in place
      * @param reduced readable, but with missing shards
-     * @param uncertain readable only if unreachable drives return
+     * @param uncertain readable only if unreachable drives return, or if its damaged shards, which were not read,
+     *     have enough intact units in each stripe
      * @param lost not readable
      */
     public record BlobCounts(long total, long fine, long reduced, long uncertain, long lost, List<Damaged> damaged) {
@@ -40,10 +50,6 @@ public record CatalogueVerificationResult(
             missing = List.copyOf(missing);
             objects = List.copyOf(objects);
         }
-
-        Damaged withObjects(List<StoredObject> found) {
-            return new Damaged(blobId, state, needed, present, unknown, missing, found);
-        }
     }
 
     /**
@@ -53,8 +59,12 @@ public record CatalogueVerificationResult(
      */
     public record StoredObject(String bucket, String key, String versionId, String uploadId) {}
 
-    /** A missing shard. The drive and shard ids are empty if it was never written. */
-    public record Missing(int slot, String driveId, String shardId) {}
+    /**
+     * A missing shard. The drive and shard ids are empty if it was never written.
+     *
+     * @param damaged whether the drive has a part of it
+     */
+    public record Missing(int slot, String driveId, String shardId, boolean damaged) {}
 
     /**
      * @param orphaned shards that nothing references

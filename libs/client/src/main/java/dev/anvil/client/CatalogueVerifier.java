@@ -3,8 +3,6 @@ package dev.anvil.client;
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.DamagedBlob;
 import dev.anvil.admin.v1.OrphanedShard;
-import dev.anvil.admin.v1.VerifyBlobsRequest;
-import dev.anvil.admin.v1.VerifyBlobsResponse;
 import dev.anvil.admin.v1.VerifyDriveRequest;
 import dev.anvil.admin.v1.VerifyDriveResponse;
 import dev.anvil.status.NodeInfo;
@@ -15,13 +13,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Scans the catalogue and then each drive page by page, so that calls and memory stay bounded. */
 public final class CatalogueVerifier {
-    private static final int BLOB_PAGE_SIZE = 500;
     private static final int SHARD_PAGE_SIZE = 2_000;
 
     /**
@@ -30,27 +28,34 @@ public final class CatalogueVerifier {
     private static final Duration RECENT = Duration.ofMinutes(10);
 
     private final AdminClient stub;
-    private final int limit;
+    private final BlobVerification blobs;
     private final Consumer<String> progress;
     private final Map<String, String> silent = new LinkedHashMap<>();
-    private final Map<ByteString, CatalogueVerificationResult.Damaged> damaged = new LinkedHashMap<>();
     private final List<CatalogueVerificationResult.DriveFindings> drives = new ArrayList<>();
-    private long blobs;
-    private long reduced;
-    private long uncertain;
-    private long lost;
     private boolean catalogueWentBack;
 
+    /** Does not read the contents. */
     public CatalogueVerifier(AdminClient stub, int limit, Consumer<String> progress) {
+        this(stub, new BlobVerification(false, limit), progress);
+    }
+
+    /** @param blobs may have begun or ended already */
+    public CatalogueVerifier(AdminClient stub, BlobVerification blobs, Consumer<String> progress) {
         this.progress = progress;
         this.stub = stub;
-        this.limit = limit;
+        this.blobs = blobs;
     }
 
     public CatalogueVerificationResult run() {
-        verifyBlobs();
-        Map<ByteString, List<CatalogueVerificationResult.StoredObject>> objects =
-                new ObjectsByBlobLookup(stub).find(List.copyOf(damaged.keySet()));
+        while (blobs.hasNext()) {
+            blobs.next(stub);
+            progress.accept("checked %,d blobs".formatted(blobs.blobs()));
+        }
+        blobs.silent().forEach(drive -> silent.put(drive.getDriveId(), drive.getProblem()));
+        List<CatalogueVerificationResult.Damaged> damaged = damagedWithObjects();
+        long reduced = blobs.count(BlobVerification.State.REDUCED);
+        long uncertain = blobs.count(BlobVerification.State.UNCERTAIN);
+        long lost = blobs.count(BlobVerification.State.LOST);
         for (NodeInfo node : Listings.nodes(stub)) {
             for (NodeInfo.Drive drive : node.drives()) {
                 if (!drive.isGone()) {
@@ -66,71 +71,34 @@ public final class CatalogueVerifier {
                 .sum();
         return new CatalogueVerificationResult(
                 reduced + uncertain + lost + corrupt + orphaned == 0 && silent.isEmpty() && !catalogueWentBack,
+                blobs.readsContents(),
                 catalogueWentBack,
                 new CatalogueVerificationResult.BlobCounts(
-                        blobs,
-                        blobs - reduced - uncertain - lost,
-                        reduced,
-                        uncertain,
-                        lost,
-                        damagedWithObjects(objects)),
+                        blobs.blobs(), blobs.blobs() - reduced - uncertain - lost, reduced, uncertain, lost, damaged),
                 drives,
                 silent.entrySet().stream()
                         .map(drive -> new CatalogueVerificationResult.Silent(drive.getKey(), drive.getValue()))
                         .toList());
     }
 
-    private void verifyBlobs() {
-        ByteString after = ByteString.EMPTY;
-        boolean more = true;
-        while (more) {
-            VerifyBlobsResponse page = stub.verification()
-                    .verifyBlobs(VerifyBlobsRequest.newBuilder()
-                            .setAfter(after)
-                            .setLimit(BLOB_PAGE_SIZE)
-                            .build());
-            page.getSilentList().forEach(drive -> silent.putIfAbsent(drive.getDriveId(), drive.getProblem()));
-            page.getDamagedList().forEach(this::addDamaged);
-            blobs += page.getBlobs();
-            progress.accept("checked %,d blobs".formatted(blobs));
-            after = page.getNext();
-            more = page.getMore();
-        }
-    }
-
-    private void addDamaged(DamagedBlob blob) {
-        String state;
-        if (blob.getPresent() >= blob.getData()) {
-            state = "reduced";
-            reduced++;
-        } else if (blob.getPresent() + blob.getUnknown() >= blob.getData()) {
-            state = "uncertain";
-            uncertain++;
-        } else {
-            state = "lost";
-            lost++;
-        }
-        if (damaged.size() < limit) {
-            damaged.put(
-                    blob.getBlobId(),
-                    new CatalogueVerificationResult.Damaged(
-                            id(blob.getBlobId()),
-                            state,
-                            blob.getData(),
-                            blob.getPresent(),
-                            blob.getUnknown(),
-                            blob.getMissingList().stream()
-                                    .map(shard -> new CatalogueVerificationResult.Missing(
-                                            shard.getSlot(), shard.getDriveId(), id(shard.getShardId())))
-                                    .toList(),
-                            List.of()));
-        }
-    }
-
-    private List<CatalogueVerificationResult.Damaged> damagedWithObjects(
-            Map<ByteString, List<CatalogueVerificationResult.StoredObject>> objects) {
-        return damaged.entrySet().stream()
-                .map(entry -> entry.getValue().withObjects(objects.getOrDefault(entry.getKey(), List.of())))
+    private List<CatalogueVerificationResult.Damaged> damagedWithObjects() {
+        Map<ByteString, List<CatalogueVerificationResult.StoredObject>> objects = new ObjectsByBlobLookup(stub)
+                .find(blobs.damaged().stream().map(DamagedBlob::getBlobId).toList());
+        return blobs.damaged().stream()
+                .map(blob -> new CatalogueVerificationResult.Damaged(
+                        id(blob.getBlobId()),
+                        blobs.stateOf(blob).name().toLowerCase(Locale.ROOT),
+                        blob.getData(),
+                        blob.getPresent(),
+                        blob.getUnknown(),
+                        blob.getMissingList().stream()
+                                .map(shard -> new CatalogueVerificationResult.Missing(
+                                        shard.getSlot(),
+                                        shard.getDriveId(),
+                                        id(shard.getShardId()),
+                                        shard.getDamaged()))
+                                .toList(),
+                        objects.getOrDefault(blob.getBlobId(), List.of())))
                 .toList();
     }
 
@@ -157,7 +125,7 @@ public final class CatalogueVerifier {
                     orphaned++;
                     bytes += shard.getLength();
                     recent += created.isAfter(recentSince) ? 1 : 0;
-                    if (orphans.size() < limit) {
+                    if (orphans.size() < blobs.limit()) {
                         orphans.add(new CatalogueVerificationResult.Orphan(
                                 id(shard.getShardId()), shard.getLength(), created));
                     }

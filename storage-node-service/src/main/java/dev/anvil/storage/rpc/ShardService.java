@@ -34,6 +34,8 @@ import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.SummarizeShardsRequest;
 import dev.anvil.storage.v1.SummarizeShardsResponse;
+import dev.anvil.storage.v1.VerifyUnitsRequest;
+import dev.anvil.storage.v1.VerifyUnitsResponse;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
@@ -200,10 +202,25 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             List<ShardId> shards = request.getShardIdsList().stream()
                     .map(IdProtoConverter::shard)
                     .toList();
-            drive.budget()
-                    .call(Urgency.BACKGROUND, () -> drive.missing(shards))
-                    .forEach(shard -> response.addMissing(IdProtoConverter.bytes(shard)));
+            try (var _ = drive.budget().use(Urgency.BACKGROUND)) {
+                for (ShardId shard : drive.missing(shards)) {
+                    response.addMissing(IdProtoConverter.bytes(shard));
+                    if (drive.contains(shard)) {
+                        response.addDamaged(IdProtoConverter.bytes(shard));
+                    }
+                }
+            }
             out.onNext(response.build());
+            out.onCompleted();
+        });
+    }
+
+    @Override
+    public void verifyUnits(VerifyUnitsRequest request, StreamObserver<VerifyUnitsResponse> out) {
+        handle(out, () -> {
+            Drive drive = drive(request.getDriveId());
+            IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
+            out.onNext(new UnitVerifier(drive, buffers).verify(request.getRangesList()));
             out.onCompleted();
         });
     }

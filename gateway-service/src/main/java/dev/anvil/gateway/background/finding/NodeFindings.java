@@ -204,7 +204,7 @@ final class NodeFindings {
                                 Kind.DRIVE_WARNING,
                                 Severity.WARN,
                                 "has a warning",
-                                problemOf(drive) + " Check the disk, and run `anvil admin verify`."));
+                                problemOf(drive) + " Check the disk, and run `anvil admin verify --contents`."));
             default -> Optional.empty();
         };
     }

@@ -5,6 +5,7 @@ import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardInspector;
+import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -12,6 +13,7 @@ import dev.anvil.model.ShardSummary;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.CheckShardsRequest;
+import dev.anvil.storage.v1.CheckShardsResponse;
 import dev.anvil.storage.v1.ListCorruptShardsRequest;
 import dev.anvil.storage.v1.ListCorruptShardsResponse;
 import dev.anvil.storage.v1.ListShardsRequest;
@@ -20,6 +22,8 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.ShardServiceGrpc.ShardServiceFutureStub;
 import dev.anvil.storage.v1.SummarizeShardsRequest;
 import dev.anvil.storage.v1.SummarizeShardsResponse;
+import dev.anvil.storage.v1.VerifyUnitsRequest;
+import dev.anvil.storage.v1.VerifyUnitsResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -82,7 +86,15 @@ public final class GrpcDriveContentsClient implements DriveContentsClient, Shard
 
     @Override
     public Set<ShardId> missing(DriveId drive, List<ShardId> shards) {
-        Set<ShardId> missing = new HashSet<>();
+        return check(drive, shards).missing();
+    }
+
+    /** @param damaged those of the missing shards that the drive has in part */
+    public record Check(Set<ShardId> missing, Set<ShardId> damaged) {}
+
+    /** Asks the index of the drive, which knows only the damage that earlier reads have found. */
+    public Check check(DriveId drive, List<ShardId> shards) {
+        Check check = new Check(new HashSet<>(), new HashSet<>());
         for (int from = 0; from < shards.size(); from += MAX_CHECKED) {
             CheckShardsRequest request = CheckShardsRequest.newBuilder()
                     .setDriveId(drive.toString())
@@ -93,10 +105,24 @@ public final class GrpcDriveContentsClient implements DriveContentsClient, Shard
                             .map(shard -> UuidBytes.of(shard.value()))
                             .toList())
                     .build();
-            missing.addAll(shards(
-                    call(drive, "checked", node -> node.checkShards(request)).getMissingList()));
+            CheckShardsResponse response = call(drive, "checked", node -> node.checkShards(request));
+            check.missing().addAll(shards(response.getMissingList()));
+            check.damaged().addAll(shards(response.getDamagedList()));
         }
-        return missing;
+        return check;
+    }
+
+    /** Lets the drive read these units, at most 1,000, and returns a result for each range. */
+    public List<VerifyUnitsResponse.Result> verify(DriveId drive, List<ShardUnitRange> ranges, Duration timeout) {
+        VerifyUnitsRequest.Builder request = VerifyUnitsRequest.newBuilder()
+                .setDriveId(drive.toString())
+                .setCatalogue(StampProtoConverter.message(catalogue.get()));
+        ranges.forEach(range -> request.addRangesBuilder()
+                .setShardId(UuidBytes.of(range.shard().shard().value()))
+                .setFirstStripe(range.firstStripe())
+                .setStripes(range.stripes()));
+        return call(drive, "read", node -> node.withDeadlineAfter(timeout).verifyUnits(request.build()))
+                .getResultsList();
     }
 
     @Override
