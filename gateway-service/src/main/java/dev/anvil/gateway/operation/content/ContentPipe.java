@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts written data to an input stream. A producer on a thread of its own writes up to {@link #MAX_BLOCKS_AHEAD}
- * blocks ahead of the reader. A failure of the producer is thrown to the reader, and closing the stream stops the
- * producer.
+ * blocks ahead of the reader. A failure of the producer is thrown by every further read, and closing the stream stops
+ * the producer.
  */
 final class ContentPipe {
     private static final int MAX_BLOCKS_AHEAD = 4;
@@ -94,15 +94,16 @@ final class ContentPipe {
     private final class Source extends BulkInputStream {
         private byte[] block = new byte[0];
         private int position;
-        private boolean ended;
+        private Event.@Nullable End end;
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
-            while (position == block.length && !ended) {
+            while (position == block.length) {
+                if (end != null) {
+                    throwIfFailed(end.failure());
+                    return -1;
+                }
                 awaitEvent();
-            }
-            if (position == block.length) {
-                return -1;
             }
             int count = Math.min(length, block.length - position);
             System.arraycopy(block, position, bytes, offset, count);
@@ -112,6 +113,8 @@ final class ContentPipe {
 
         @Override
         public void close() {
+            // The interrupted producer sends no end, for which a further read would wait forever.
+            end = new Event.End(new IOException("the stream is closed"));
             if (producerThread != null) {
                 producerThread.interrupt();
             }
@@ -124,15 +127,14 @@ final class ContentPipe {
                         block = event.bytes();
                         position = 0;
                     }
-                    case Event.End end -> end(end.failure());
+                    case Event.End event -> end = event;
                 }
             } catch (InterruptedException _) {
                 throw interrupted();
             }
         }
 
-        private void end(@Nullable Throwable failure) throws IOException {
-            ended = true;
+        private static void throwIfFailed(@Nullable Throwable failure) throws IOException {
             if (failure instanceof RuntimeException unchecked) {
                 throw unchecked;
             }

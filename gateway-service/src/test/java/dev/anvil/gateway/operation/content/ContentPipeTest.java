@@ -33,6 +33,7 @@ final class ContentPipeTest {
             assertThatThrownBy(pipe::readAllBytes)
                     .isInstanceOf(IOException.class)
                     .hasRootCauseMessage("broken");
+            assertThatThrownBy(pipe::read, "a second read").hasRootCauseMessage("broken");
         }
     }
 
