@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A unary call that executes the method on the calling thread as soon as the request is complete. A method that
  * responds from another thread has time until the deadline; one that blocks the thread must have limits of its own.
+ * It is not interrupted at the deadline, because its thread may be executing a statement for other callers too.
  */
 final class InProcessCall<ReqT, RespT> extends ClientCall<ReqT, RespT> {
     private final ServerMethodDefinition<ReqT, RespT> method;
@@ -60,6 +61,13 @@ final class InProcessCall<ReqT, RespT> extends ClientCall<ReqT, RespT> {
             throw new IllegalStateException("the call has no request or is already complete");
         }
         completed = true;
+        Deadline deadline = options.getDeadline();
+        if (deadline != null && deadline.isExpired()) {
+            listener.onClose(
+                    Status.DEADLINE_EXCEEDED.withDescription("the deadline had passed before the call"),
+                    new Metadata());
+            return;
+        }
         Response response = new Response(Thread.currentThread());
         // The context of the caller belongs to the call that it serves.
         Context previous = Context.ROOT.attach();
@@ -68,7 +76,7 @@ final class InProcessCall<ReqT, RespT> extends ClientCall<ReqT, RespT> {
                     method.getServerCallHandler().startCall(response, headers);
             serverListener.onMessage(request);
             serverListener.onHalfClose();
-            if (response.awaitUntil(options.getDeadline())) {
+            if (response.awaitUntil(deadline)) {
                 serverListener.onComplete();
             } else {
                 serverListener.onCancel();

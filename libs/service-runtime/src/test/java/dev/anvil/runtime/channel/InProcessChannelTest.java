@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 class InProcessChannelTest {
@@ -43,7 +45,7 @@ class InProcessChannelTest {
                 Map.copyOf(server.getImmutableServices().getFirst().getMethods().stream()
                         .collect(Collectors.toMap(
                                 method -> method.getMethodDescriptor().getFullMethodName(), method -> method))),
-                new DeadlineClientInterceptor(Duration.ofMillis(200)));
+                new DeadlineClientInterceptor(Duration.ofMinutes(1)));
     }
 
     @AfterEach
@@ -74,7 +76,18 @@ class InProcessChannelTest {
             assertThat(failure.getTrailers().get(Health.REASON)).isEqualTo("why");
         });
         assertThatThrownBy(() -> check("broken")).hasMessageStartingWith("UNKNOWN");
-        assertThatThrownBy(() -> check("silent")).hasMessageStartingWith("DEADLINE_EXCEEDED");
+    }
+
+    /** The method "broken" would fail with another status if it were executed. */
+    @ParameterizedTest
+    @CsvSource({"silent, 200", "broken, -1"})
+    void callEndsAtItsDeadlineAndDoesNotBeginAfterIt(String service, long millis) {
+        assertThatThrownBy(() -> HealthGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
+                        .check(HealthCheckRequest.newBuilder()
+                                .setService(service)
+                                .build()))
+                .hasMessageStartingWith("DEADLINE_EXCEEDED");
     }
 
     @Test
