@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values as JSON: maps, iterables, messages, records, strings, numbers, booleans, and enums in lower case. A
- * JSON library would take longer to load than most commands run, so only commands that read JSON use one.
+ * Writes values as JSON: maps, iterables, messages, records, strings, numbers, booleans, and enums in lower case. It
+ * uses only Gson's streaming writer, because a mapper of objects would take longer to load than most commands run.
  */
 public final class Json {
 
