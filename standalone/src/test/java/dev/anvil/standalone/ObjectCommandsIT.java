@@ -33,6 +33,9 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
+import software.amazon.awssdk.services.s3.model.Tag;
 
 /** The commands for files and objects, with an S3 client that checks the results. */
 @ExtendWith(SharedInstance.class)
@@ -182,6 +185,33 @@ class ObjectCommandsIT {
         content[content.length - 1]++;
         Files.write(folder.resolve("large"), content);
         assertThat(anvil("sync ~ s3://cli-parts -n")).contains("1 object copied");
+    }
+
+    @Test
+    void largeObjectIsCopiedInPartsIfItsEncryptionChanges() throws IOException {
+        bucket("cli-plain");
+        bucket("cli-encrypted");
+        ServerSideEncryptionRule rule = ServerSideEncryptionRule.builder()
+                .applyServerSideEncryptionByDefault(by -> by.sseAlgorithm(ServerSideEncryption.AES256))
+                .build();
+        s3.putBucketEncryption(
+                put -> put.bucket("cli-encrypted").serverSideEncryptionConfiguration(it -> it.rules(rule)));
+        byte[] content = new byte[11 << 20];
+        new Random(3).nextBytes(content);
+        Files.write(folder.resolve("large"), content);
+        anvil("cp ~/large s3://cli-plain/large --part-size 5MiB --content-type text/cat");
+        Tag tag = Tag.builder().key("kind").value("pet").build();
+        s3.putObjectTagging(put -> put.bucket("cli-plain").key("large").tagging(it -> it.tagSet(tag)));
+
+        anvil("sync s3://cli-plain s3://cli-encrypted --part-size 5MiB");
+
+        var copy = s3.getObjectAsBytes(get -> get.bucket("cli-encrypted").key("large"));
+        assertThat(Arrays.mismatch(copy.asByteArray(), content)).isEqualTo(-1);
+        assertThat(copy.response().eTag()).endsWith("-3\"");
+        assertThat(copy.response().serverSideEncryption()).isEqualTo(ServerSideEncryption.AES256);
+        assertThat(copy.response().contentType()).isEqualTo("text/cat");
+        assertThat(copy.response().tagCount()).isOne();
+        assertThat(anvil("sync s3://cli-plain s3://cli-encrypted")).contains("1 unchanged");
     }
 
     @Test

@@ -97,9 +97,7 @@ final class ObjectTransfer {
             case TransferLocation.Remote remote -> {
                 // The marker of a folder has no counterpart if the target is a whole bucket.
                 if (!(remote.key().isEmpty() && source.isFolderMarker())) {
-                    String etag = objects.copy(source.bucket(), key, source.versionId(), remote.bucket(), remote.key());
-                    progress.accept(source.size());
-                    return etag;
+                    return new ServerSideCopy(objects, source, remote, settings.partBytes()).run(progress);
                 }
             }
             case TransferLocation.Local local

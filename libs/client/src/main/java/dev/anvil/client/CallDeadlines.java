@@ -34,7 +34,7 @@ final class CallDeadlines implements ClientInterceptor {
         return switch (String.valueOf(method.getBareMethodName())) {
             // These count the shards of a node, which scans the whole catalogue.
             case "CountNodeShards", "GetDrainPreview", "GetRemovalPreview", "SetNodeState" -> 600;
-            case "CallIamBatch", "CompleteUpload", "ConfigureBucket", "CopyObject", "ReencryptSecrets" -> 300;
+            case "CallIamBatch", "CompleteUpload", "ConfigureBucket", "ReencryptSecrets" -> 300;
             case "DeleteReplication", "PutReplication", "PutReplicationTarget", "ReadEvents" -> 90;
             case "VerifyContents" -> 180;
             default ->

@@ -1,6 +1,7 @@
 package dev.anvil.client;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.api.v1.AbortUploadRequest;
 import dev.anvil.api.v1.BeginUploadRequest;
 import dev.anvil.api.v1.CompleteUploadRequest;
 import dev.anvil.api.v1.CopyObjectRequest;
@@ -30,6 +31,7 @@ import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,8 @@ import java.util.function.LongConsumer;
 public final class ObjectServiceClient {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int PAGE_SIZE = 1_000;
+    private static final Duration MIN_COPY_TIME = Duration.ofMinutes(5);
+    private static final long SLOW_COPY_BYTES_PER_SECOND = 1 << 20;
 
     private final ObjectServiceBlockingStub stub;
     private final ObjectServiceBlockingV2Stub streamingStub;
@@ -128,17 +132,39 @@ public final class ObjectServiceClient {
                 .getEtag();
     }
 
-    /** Copies an object on the server and returns its entity tag. */
-    public String copy(String sourceBucket, String sourceKey, String sourceVersionId, String bucket, String key) {
-        CopyObjectRequest.Builder request = CopyObjectRequest.newBuilder()
-                .setSourceBucket(sourceBucket)
-                .setSourceKey(sourceKey)
-                .setBucketName(bucket)
-                .setObjectKey(key);
-        if (!sourceVersionId.isEmpty()) {
-            request.setSourceVersionId(sourceVersionId);
+    /**
+     * Copies an object or a part on the server, and returns its entity tag.
+     *
+     * @param bytes how much the server may have to write, which determines the deadline
+     */
+    public String copy(CopyObjectRequest request, long bytes) {
+        return stub.withDeadlineAfter(MIN_COPY_TIME.plusSeconds(bytes / SLOW_COPY_BYTES_PER_SECOND))
+                .copyObject(request)
+                .getEtag();
+    }
+
+    /** Begins an upload for the parts of this copy, with the metadata and tags of its source. */
+    public String beginCopy(CopyObjectRequest copy) {
+        BeginUploadRequest.Builder request = BeginUploadRequest.newBuilder()
+                .setBucketName(copy.getBucketName())
+                .setObjectKey(copy.getObjectKey())
+                .setSourceBucket(copy.getSourceBucket())
+                .setSourceKey(copy.getSourceKey());
+        if (copy.hasSourceVersionId()) {
+            request.setSourceVersionId(copy.getSourceVersionId());
         }
-        return stub.copyObject(request.build()).getEtag();
+        if (copy.hasSourceIfMatch()) {
+            request.setSourceIfMatch(copy.getSourceIfMatch());
+        }
+        return stub.beginUpload(request.build()).getUploadId();
+    }
+
+    public void abortUpload(String bucket, String key, String uploadId) {
+        var _ = stub.abortUpload(AbortUploadRequest.newBuilder()
+                .setBucketName(bucket)
+                .setObjectKey(key)
+                .setUploadId(uploadId)
+                .build());
     }
 
     private String send(ObjectMetadata.Builder metadata, InputStream body, LongConsumer progress)

@@ -87,7 +87,10 @@ public final class ObjectCopy {
         this.clock = clock;
     }
 
-    public Copied copy(Requester requester, Source source, NewObject target, Directives directives) throws IOException {
+    /** @param maxRewrittenBytes a larger object is refused unless the copy can share its blobs */
+    public Copied copy(
+            Requester requester, Source source, NewObject target, Directives directives, long maxRewrittenBytes)
+            throws IOException {
         ObjectPut.Admitted admitted = puts.admit(requester, target, OptionalLong.empty());
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             ObjectVersion found = findSource(requester, source, target.bucket(), null);
@@ -100,12 +103,22 @@ public final class ObjectCopy {
                     canShare(found.attributes().protection().encryption(), copy.encryption())
                                     && hasChecksum(found, directives.checksum())
                             ? share(source, found, copy)
-                            : rewrite(source, found, copy, directives.checksum());
+                            : rewrite(source, found, copy, directives.checksum(), maxRewrittenBytes);
             if (stored.isPresent()) {
                 return new Copied(found.version(), stored.get());
             }
         }
         throw RefusalReason.CONFLICT.failure("the source object is being overwritten repeatedly: try again later");
+    }
+
+    /** Returns the object that an upload must begin with, so that its copied parts give the same result as one copy. */
+    public NewObject targetOfParts(Requester requester, Source source, NewObject target) {
+        ObjectVersion found = findSource(requester, source, target.bucket(), null);
+        if (!found.attributes().tags().isEmpty()) {
+            requireCopyOfTags(requester, source.object(), found, target);
+        }
+        return new NewObject(
+                target.bucket(), target.key(), attributes(found.attributes(), target.attributes(), Directives.NONE));
     }
 
     /** MinIO copies the replica of an object onto itself after its tags or its object lock have changed. */
@@ -257,8 +270,13 @@ public final class ObjectCopy {
 
     /** Returns empty if the source was overwritten. The copy has the checksum algorithms of its source by default. */
     private Optional<ObjectPut.Stored> rewrite(
-            Source source, ObjectVersion found, ObjectPut.Admitted copy, @Nullable Algorithm checksum)
+            Source source, ObjectVersion found, ObjectPut.Admitted copy, @Nullable Algorithm checksum, long maxBytes)
             throws IOException {
+        long limit = Math.min(maxBytes, ObjectPut.MAX_BYTES);
+        if (found.size() > limit) {
+            throw RefusalReason.ENTITY_TOO_LARGE.failure("the copy cannot share the data of its source, and "
+                    + found.size() + " bytes are more than the " + limit + " that one call writes: copy it in parts");
+        }
         ObjectVersion withLayout = gets.lookUp(exactly(source.object(), found), ByteSelection.ALL);
         if (!isSame(found, withLayout)) {
             return Optional.empty();

@@ -158,6 +158,10 @@ public final class ObjectPut {
 
     /** Content of unknown length passes unless a quota is exhausted. Its real length is checked before the commit. */
     void requireSpace(Bucket bucket, int newObjects, OptionalLong length) {
+        if (length.orElse(0) > MAX_BYTES) {
+            throw RefusalReason.ENTITY_TOO_LARGE.failure(length.getAsLong() + " bytes are more than the " + MAX_BYTES
+                    + " of one request: send them in parts");
+        }
         quotas.admit(bucket, newObjects, length.orElse(1));
         if (catalogue.isFull()) {
             // Its copies may be on full drives, which no write could otherwise free.

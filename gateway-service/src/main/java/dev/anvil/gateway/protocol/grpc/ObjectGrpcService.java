@@ -24,6 +24,7 @@ import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc.ObjectServiceImplBase;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
+import dev.anvil.api.v1.Range;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
@@ -62,6 +63,7 @@ import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -135,7 +137,11 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             return response(puts.put(requester(), object, content).version());
         }
         MultipartPut.Target upload = upload(metadata.getBucketName(), metadata.getObjectKey(), metadata.getUploadId());
-        MultipartPut.StoredPart part = multipart.putPart(requester(), upload, metadata.getPartNumber(), null, content);
+        return putPart(upload, metadata.getPartNumber(), content);
+    }
+
+    private PutObjectResponse putPart(MultipartPut.Target upload, int number, NewContent content) throws IOException {
+        MultipartPut.StoredPart part = multipart.putPart(requester(), upload, number, null, content);
         return PutObjectResponse.newBuilder()
                 .setEtag(part.content().etag().value())
                 .build();
@@ -150,8 +156,8 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                     request.getBucketName(),
                     request.getObjectKey(),
                     version(request.hasVersionId(), request.getVersionId()));
-            ObjectVersion version = gets.find(requester(), target, selection(request));
-            ByteRange range = range(request, version.size());
+            ObjectVersion version = gets.find(requester(), target, selection(request.getRange()));
+            ByteRange range = range(request.getRange(), version.size());
             if (version.attributes().protection().encryption() instanceof Encryption.CustomerKeyCheck) {
                 throw new S3ErrorException(
                         S3ErrorCode.INVALID_REQUEST,
@@ -168,18 +174,15 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
      * Returns the requested bytes, for looking up the object before its size is known. The result does not matter for
      * an invalid range, because the request is refused.
      */
-    private static ByteSelection selection(GetObjectRequest request) {
-        long offset = request.getRange().getOffset();
-        long length = request.getRange().getLength();
+    private static ByteSelection selection(Range range) {
+        long offset = range.getOffset();
+        long length = range.getLength();
         return offset < 0 || length < 0 ? ByteSelection.ALL : ByteSelection.range(offset, length);
     }
 
-    private static ByteRange range(GetObjectRequest request, long size) {
-        if (!request.hasRange()) {
-            return ByteRange.whole(size);
-        }
-        long offset = request.getRange().getOffset();
-        long length = request.getRange().getLength();
+    private static ByteRange range(Range range, long size) {
+        long offset = range.getOffset();
+        long length = range.getLength();
         if (offset < 0 || length < 0 || offset > size || offset == size && size > 0) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.INVALID,
@@ -221,14 +224,37 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
     @Override
     public void copyObject(CopyObjectRequest request, StreamObserver<PutObjectResponse> observer) {
         GrpcResponses.respond(observer, () -> {
-            ObjectGet.Target source = toRead(
+            ObjectCopy.Source source = source(
                     request.getSourceBucket(),
                     request.getSourceKey(),
-                    version(request.hasSourceVersionId(), request.getSourceVersionId()));
+                    version(request.hasSourceVersionId(), request.getSourceVersionId()),
+                    request.hasSourceIfMatch() ? request.getSourceIfMatch() : null);
+            if (!request.getUploadId().isEmpty()) {
+                return copyPart(source, request);
+            }
+            long limit = request.getMaxRewrittenBytes() > 0 ? request.getMaxRewrittenBytes() : ObjectPut.MAX_BYTES;
             NewObject target = newObject(request.getBucketName(), request.getObjectKey(), ObjectAttributes.NONE);
-            ObjectCopy.Copied copied = copies.copy(
-                    requester(), new ObjectCopy.Source(source, null, _ -> {}), target, ObjectCopy.Directives.NONE);
+            ObjectCopy.Copied copied = copies.copy(requester(), source, target, ObjectCopy.Directives.NONE, limit);
             return response(copied.copy().version());
+        });
+    }
+
+    private PutObjectResponse copyPart(ObjectCopy.Source source, CopyObjectRequest request) throws IOException {
+        MultipartPut.Target upload = upload(request.getBucketName(), request.getObjectKey(), request.getUploadId());
+        ObjectVersion found =
+                copies.findSource(requester(), source, upload.bucket(), selection(request.getSourceRange()));
+        ByteRange range = range(request.getSourceRange(), found.size());
+        try (InputStream bytes = gets.content(found, null).open(range)) {
+            return putPart(
+                    upload, request.getPartNumber(), NewContent.of(bytes, OptionalLong.of(range.length()), buffers));
+        }
+    }
+
+    private ObjectCopy.Source source(String bucket, String key, @Nullable VersionId version, @Nullable String etag) {
+        return new ObjectCopy.Source(toRead(bucket, key, version), null, found -> {
+            if (etag != null && !etag.equals(found.etag().value())) {
+                throw RefusalReason.PRECONDITION_FAILED.failure("the source of the copy has been overwritten");
+            }
         });
     }
 
@@ -239,6 +265,14 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                     request.getBucketName(),
                     request.getObjectKey(),
                     attributes(request.getContentType(), request.getUserMetadataMap()));
+            if (!request.getSourceKey().isEmpty()) {
+                ObjectCopy.Source source = source(
+                        request.getSourceBucket(),
+                        request.getSourceKey(),
+                        version(request.hasSourceVersionId(), request.getSourceVersionId()),
+                        request.hasSourceIfMatch() ? request.getSourceIfMatch() : null);
+                object = copies.targetOfParts(requester(), source, object);
+            }
             MultipartPut.Begun upload = multipart.begin(requester(), object, NewContent.DEFAULT_CHECKSUM, true);
             return BeginUploadResponse.newBuilder()
                     .setUploadId(upload.id().value())

@@ -70,6 +70,7 @@ final class SameRulesTest {
         MULTIPART,
         GRPC_PUT,
         GRPC_COPY,
+        GRPC_COPY_IN_PARTS,
         GRPC_MULTIPART
     }
 
@@ -163,6 +164,25 @@ final class SameRulesTest {
 
         assertRefused(Write.COPY, "AccessDenied");
         assertRefused(Write.GRPC_COPY, "AccessDenied");
+        assertRefused(Write.GRPC_COPY_IN_PARTS, "AccessDenied");
+    }
+
+    @Test
+    void partOfAnOverwrittenSourceIsNotCopied() throws Exception {
+        String etag = gateway.send("HEAD", "/sources/cat").header("etag").replace("\"", "");
+        assertThat(codeOf(() -> grpcCopyInParts(copyOfCat().setSourceIfMatch(etag))))
+                .isEqualTo(DONE);
+
+        prepare("/sources/cat", "woof");
+
+        assertThat(codeOf(() -> grpcCopyInParts(copyOfCat().setSourceIfMatch(etag))))
+                .isEqualTo("PreconditionFailed");
+    }
+
+    @Test
+    void declaredLengthBeyondTheLimitIsRefusedBeforeTheContent() throws Exception {
+        assertThat(codeOf(() -> grpcPut(ObjectMetadata.newBuilder().setContentLength(6L << 30))))
+                .isEqualTo("EntityTooLarge");
     }
 
     @ParameterizedTest
@@ -239,13 +259,8 @@ final class SameRulesTest {
                         .code();
             case MULTIPART -> multipart();
             case GRPC_PUT -> codeOf(() -> grpcPut(ObjectMetadata.newBuilder()));
-            case GRPC_COPY ->
-                codeOf(() -> objects.copyObject(CopyObjectRequest.newBuilder()
-                        .setSourceBucket("sources")
-                        .setSourceKey("cat")
-                        .setBucketName("photos")
-                        .setObjectKey("cat")
-                        .build()));
+            case GRPC_COPY -> codeOf(() -> objects.copyObject(copyOfCat().build()));
+            case GRPC_COPY_IN_PARTS -> codeOf(() -> grpcCopyInParts(copyOfCat()));
             case GRPC_MULTIPART -> codeOf(this::grpcMultipart);
         };
     }
@@ -307,6 +322,32 @@ final class SameRulesTest {
                 .getUploadId();
         String etag = grpcPut(ObjectMetadata.newBuilder().setUploadId(id).setPartNumber(1))
                 .getEtag();
+        return grpcComplete(id, etag);
+    }
+
+    private static CopyObjectRequest.Builder copyOfCat() {
+        return CopyObjectRequest.newBuilder()
+                .setSourceBucket("sources")
+                .setSourceKey("cat")
+                .setBucketName("photos")
+                .setObjectKey("cat");
+    }
+
+    private PutObjectResponse grpcCopyInParts(CopyObjectRequest.Builder copy) throws StatusException {
+        String id = objects.beginUpload(BeginUploadRequest.newBuilder()
+                        .setBucketName("photos")
+                        .setObjectKey("cat")
+                        .setSourceBucket("sources")
+                        .setSourceKey("cat")
+                        .build())
+                .getUploadId();
+        return grpcComplete(
+                id,
+                objects.copyObject(copy.setUploadId(id).setPartNumber(1).build())
+                        .getEtag());
+    }
+
+    private PutObjectResponse grpcComplete(String id, String etag) throws StatusException {
         CompleteUploadRequest.Builder request = CompleteUploadRequest.newBuilder()
                 .setBucketName("photos")
                 .setObjectKey("cat")

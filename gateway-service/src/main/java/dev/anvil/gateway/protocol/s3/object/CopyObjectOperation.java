@@ -7,6 +7,7 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.gateway.operation.object.NewObject;
 import dev.anvil.gateway.operation.object.ObjectCopy;
+import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.protocol.s3.CriticalHeaders;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3OperationHandler;
@@ -61,7 +62,8 @@ final class CopyObjectOperation implements S3OperationProvider {
         ObjectCopy.Source source = parser.copySource(request);
         NewObject target = parser.newObject(request);
         CriticalHeaders.requireRead(context);
-        ObjectCopy.Copied copied = copies.copy(parser.requester(request), source, target, directives);
+        ObjectCopy.Copied copied =
+                copies.copy(parser.requester(request), source, target, directives, ObjectPut.MAX_BYTES);
         CommittedVersion version = copied.copy().version();
         return EncryptionHeaders.addTo(
                         ObjectResponseHeaders.written(version), copied.copy().encryption(), headers)
