@@ -1,5 +1,4 @@
 /*
- * SPDX-License-Identifier: Apache-2.0
  * A bucket with two keys and a branch of it: writers in both, a snapshot of either, a merge, the deletion of the branch,
  * and the expiry of both histories. No blob that the bucket, the branch or the snapshot can read is freed, each of them
  * shows its acknowledged state, and a merge replaces no change of the bucket.

@@ -1,5 +1,4 @@
 /*
- * SPDX-License-Identifier: Apache-2.0
  * The history of a bucket with two keys: writers, a snapshot, the expiry, and a restore that changes both keys.
  * A reader at any moment must see the acknowledged state, with all of the restore or none, and in the snapshot the
  * state at its creation. An atomic block is the moment at which a transaction commits.

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.Difference;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gc.sweep;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;

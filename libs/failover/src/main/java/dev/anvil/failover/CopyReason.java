@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.failover;
 
 /** Why a node needs the whole catalogue. Slowness is not among the reasons. */

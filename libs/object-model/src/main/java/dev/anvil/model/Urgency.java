@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.model;
 
 /** The claim of a piece of work to the time of a disk, from the strongest to the weakest (ADR 70). */

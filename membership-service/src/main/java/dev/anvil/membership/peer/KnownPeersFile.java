@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.membership.peer;
 
 import dev.anvil.libp2p.address.Multiaddr;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
 import static java.nio.file.StandardOpenOption.APPEND;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.grpc;
 
 import static dev.anvil.gateway.memory.LargeMemory.withPlaces;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.runtime.metric;
 
 import static dev.anvil.runtime.metric.KnownMetric.Section.ALL_SERVICES;

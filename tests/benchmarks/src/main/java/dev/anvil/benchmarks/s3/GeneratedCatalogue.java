@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.benchmarks.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;

@@ -1,4 +1,3 @@
--- SPDX-License-Identifier: Apache-2.0
 -- Generates a large regional catalogue: `call pg_temp.generate_catalogue(20000000)`.
 --
 --   bucket      rows   shape

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.s3.form;
 
 import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onBucket;
