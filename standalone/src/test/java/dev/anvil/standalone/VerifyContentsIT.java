@@ -42,7 +42,8 @@ class VerifyContentsIT {
         byte[] lost = new byte[3 * STRIPE];
         random.nextBytes(decodable);
         random.nextBytes(lost);
-        Map<String, String> cache = Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        Map<String, String> cache =
+                Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString());
         try (Instance up = Instance.up(folder.resolve("data"), Map.of("ANVIL_STORAGE_SEGMENT_SIZE", "16MB"));
                 S3Client s3 = up.client()) {
             s3.createBucket(create -> create.bucket("photos"));
@@ -68,7 +69,8 @@ class VerifyContentsIT {
             assertThat(read(s3, "lost", "0-" + (STRIPE - 1))).isEqualTo(Arrays.copyOf(lost, STRIPE));
             assertThat(read(s3, "lost", 2 * STRIPE + "-")).isEqualTo(Arrays.copyOfRange(lost, 2 * STRIPE, lost.length));
             assertThatThrownBy(() -> read(s3, "lost", STRIPE + "-"))
-                    .isInstanceOfSatisfying(S3Exception.class, e -> assertThat(e.statusCode()).isEqualTo(410));
+                    .isInstanceOfSatisfying(
+                            S3Exception.class, e -> assertThat(e.statusCode()).isEqualTo(410));
             assertThat(up.anvil(cache, "admin", "verify", "--resume").output()).contains("no interrupted verification");
         }
     }
@@ -83,10 +85,12 @@ class VerifyContentsIT {
         String beginning = new String(content, stripe * STRIPE + slot * UNIT, 32, StandardCharsets.ISO_8859_1);
         List<Path> segments;
         try (Stream<Path> files = Files.walk(up.data().resolve("drives"))) {
-            segments = files.filter(file -> file.toString().endsWith(".seg")).toList();
+            segments =
+                    files.filter(file -> file.toString().contains("segment-")).toList();
         }
         for (Path segment : segments) {
-            int position = Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf(beginning);
+            int position =
+                    Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf(beginning);
             if (position >= 0) {
                 try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rwd")) {
                     file.seek(position);

@@ -40,8 +40,9 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
 
     @Option(
             names = "--contents",
-            description = "Read every shard and verify its checksums. Damaged shards are repaired. Clients have priority,"
-                    + " and a large store takes days.")
+            description =
+                    "Read every shard and verify its checksums. Damaged shards are repaired. Clients have priority,"
+                            + " and a large store takes days.")
     private boolean contents;
 
     @Option(names = "--resume", description = "Continue an interrupted run of --contents, with its findings.")

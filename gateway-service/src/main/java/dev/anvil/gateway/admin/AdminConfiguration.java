@@ -30,7 +30,11 @@ class AdminConfiguration {
 
     @Bean
     Verification verification(
-            Channel metadata, StampCache stamps, MembershipLink membership, ServiceChannelFactory channels, InstantSource clock) {
+            Channel metadata,
+            StampCache stamps,
+            MembershipLink membership,
+            ServiceChannelFactory channels,
+            InstantSource clock) {
         return new Verification(metadata, stamps, membership::current, channels::open, clock);
     }
 

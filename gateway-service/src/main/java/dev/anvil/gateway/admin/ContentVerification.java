@@ -42,7 +42,8 @@ import java.util.stream.Stream;
 
 /**
  * One call of {@code anvil admin verify --contents}. It takes the stripes of a page of blobs in their order until one
- * drive has enough to do, lets the drives read their units at the same time, and judges each blob by its weakest stripe.
+ * drive has enough to do, lets the drives read their units at the same time, and judges each blob by its weakest
+ * stripe.
  *
  * <p>The gateway keeps nothing between calls. If a call ends inside a blob, the position and the findings travel with
  * the client, so any gateway can continue at any later time.
@@ -91,13 +92,15 @@ final class ContentVerification {
                 : Instant.ofEpochMilli(request.getUntilMillis());
         List<ByteString> ids = page.getBlobsList().stream()
                 .map(BlobPlacement::getBlobId)
-                .takeWhile(id -> !TimeOrderedUuid.creationTime(UuidBytes.toUuid(id)).isAfter(until))
+                .takeWhile(id ->
+                        !TimeOrderedUuid.creationTime(UuidBytes.toUuid(id)).isAfter(until))
                 .toList();
         List<Section> sections = plan(ids, request.getPartial());
         ranges.keySet().stream()
                 .gather(Gatherers.mapConcurrent(MAX_CONCURRENT_DRIVES, this::read))
                 .forEach(results::putAll);
-        Map<ByteString, BlobLayout> afterwards = liveLayouts(sections.stream().map(Section::id).toList());
+        Map<ByteString, BlobLayout> afterwards =
+                liveLayouts(sections.stream().map(Section::id).toList());
 
         VerifyBlobsResponse.Builder response =
                 VerifyBlobsResponse.newBuilder().setNext(request.getAfter()).setUntilMillis(until.toEpochMilli());
@@ -129,10 +132,13 @@ final class ContentVerification {
             int stripes = Math.toIntExact(Math.ceilDiv(blob.length(), stripeBytes(blob)));
             int first = Math.clamp(begun.getOffset() / stripeBytes(blob), 0, stripes);
             int end = Math.min(stripes, first + remainingUnits(blob));
-            sections.add(new Section(blob, first, end, Optional.of(begun.getDamage()).filter(_ -> begun.hasDamage())));
+            sections.add(
+                    new Section(blob, first, end, Optional.of(begun.getDamage()).filter(_ -> begun.hasDamage())));
             if (end > first) {
-                blob.shards().values().forEach(shard -> ranges.computeIfAbsent(shard.drive(), _ -> new ArrayList<>())
-                        .add(new ShardUnitRange(shard, first, end - first)));
+                blob.shards()
+                        .values()
+                        .forEach(shard -> ranges.computeIfAbsent(shard.drive(), _ -> new ArrayList<>())
+                                .add(new ShardUnitRange(shard, first, end - first)));
             }
             if (end < stripes) {
                 break;

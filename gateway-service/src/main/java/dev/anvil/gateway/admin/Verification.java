@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.admin;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
@@ -136,7 +135,8 @@ final class Verification implements AutoCloseable {
                 .build();
     }
 
-    private Optional<DamagedBlob> damageOf(BlobPlacement blob, PlacementComparison comparison, Set<ShardPlacement> damaged) {
+    private Optional<DamagedBlob> damageOf(
+            BlobPlacement blob, PlacementComparison comparison, Set<ShardPlacement> damaged) {
         DamagedBlob.Builder damage = DamagedBlob.newBuilder().setBlobId(IdBytesConverter.of(blob.blob()));
         for (int slot = 0; slot < blob.slots(); slot++) {
             ShardPlacement shard = blob.shards().get(slot);

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,18 +56,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -156,7 +155,8 @@ class VerificationTest {
         assertThat(page.getDamaged(0).getPresent()).isEqualTo(present);
         assertThat(page.getDamaged(0).getUnknown()).isOne();
         assertThat(page.getDamaged(0).getMissingList()).hasSize(2 - present);
-        assertThat(page.getDamaged(0).getMissingList().stream().anyMatch(MissingShard::getDamaged)).isEqualTo(corrupt);
+        assertThat(page.getDamaged(0).getMissingList().stream().anyMatch(MissingShard::getDamaged))
+                .isEqualTo(corrupt);
         assertThat(page.getSilent(0).getProblem()).isEqualTo("drive " + away.drive() + " belongs to no reachable node");
         assertThat(verifyBlobs(new BlobStatus.Unknown()).getDamagedList())
                 .as("a blob that was deleted meanwhile")
@@ -208,7 +208,9 @@ class VerificationTest {
 
         List<VerifyBlobsResponse> pages = verifyContents();
 
-        assertThat(readUnits).as("the units of the blobs that existed at the start").hasValue(3 * 3 * STRIPES);
+        assertThat(readUnits)
+                .as("the units of the blobs that existed at the start")
+                .hasValue(3 * 3 * STRIPES);
         assertThat(pages.stream().mapToInt(VerifyBlobsResponse::getBlobs).sum()).isEqualTo(3);
         assertThat(pages.stream().mapToLong(VerifyBlobsResponse::getReadBytes).sum())
                 .isEqualTo(3 * intact.length() * 3 / 2);
@@ -228,7 +230,9 @@ class VerificationTest {
         BlobLayout moved = old.withShards(newShards());
         duringRead = () -> stored.set(0, moved);
 
-        assertThat(verifyContents()).flatMap(VerifyBlobsResponse::getDamagedList).isEmpty();
+        assertThat(verifyContents())
+                .flatMap(VerifyBlobsResponse::getDamagedList)
+                .isEmpty();
 
         assertThat(readUnits).hasValue(3 * (ContentVerification.UNITS_PER_DRIVE + STRIPES));
         assertThat(reported).isEmpty();
@@ -270,16 +274,20 @@ class VerificationTest {
             ListPlacementsResponse.Builder page = ListPlacementsResponse.newBuilder();
             stored.stream()
                     .map(blob -> BlobProtoConverter.message(new BlobPlacement(blob.blob(), 3, blob.shards())))
-                    .filter(blob -> ByteString.unsignedLexicographicalComparator().compare(blob.getBlobId(), request.getAfter()) > 0)
+                    .filter(blob ->
+                            ByteString.unsignedLexicographicalComparator().compare(blob.getBlobId(), request.getAfter())
+                                    > 0)
                     .forEach(page::addBlobs);
             return page.build();
         });
-        answer(BlobCatalogueGrpc.getLookUpBlobsMethod(), request -> LookUpBlobsResponse.newBuilder()
-                .addAllBlobs(stored.stream()
-                        .filter(blob -> request.getBlobIdsList().contains(IdBytesConverter.of(blob.blob())))
-                        .map(blob -> BlobProtoConverter.message(new BlobStatus.Live(blob, 0)))
-                        .toList())
-                .build());
+        answer(
+                BlobCatalogueGrpc.getLookUpBlobsMethod(),
+                request -> LookUpBlobsResponse.newBuilder()
+                        .addAllBlobs(stored.stream()
+                                .filter(blob -> request.getBlobIdsList().contains(IdBytesConverter.of(blob.blob())))
+                                .map(blob -> BlobProtoConverter.message(new BlobStatus.Live(blob, 0)))
+                                .toList())
+                        .build());
         answer(BlobCatalogueGrpc.getNoteBrokenShardsMethod(), request -> {
             reported.addAll(request.getShardIdsList());
             return NoteBrokenShardsResponse.getDefaultInstance();

@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class BlobVerification {
 
     private final boolean contents;
     private final int limit;
-    private final long[] counts = new long[State.values().length];
+    private final Map<State, Long> counts = new EnumMap<>(State.class);
     private long blobs;
 
     /** The position of the last page, with the silent drives, the worst blobs and the bytes of all pages. */
@@ -50,8 +51,8 @@ public final class BlobVerification {
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeInt(FORMAT);
         out.writeLong(blobs);
-        for (long count : counts) {
-            out.writeLong(count);
+        for (State state : State.values()) {
+            out.writeLong(count(state));
         }
         summary.writeDelimitedTo(out);
         return bytes.toByteArray();
@@ -64,8 +65,8 @@ public final class BlobVerification {
             throw new IOException("the saved progress has an unknown format");
         }
         blobs = in.readLong();
-        for (int i = 0; i < counts.length; i++) {
-            counts[i] = in.readLong();
+        for (State state : State.values()) {
+            counts.put(state, in.readLong());
         }
         summary = VerifyBlobsResponse.parseDelimitedFrom(in);
     }
@@ -81,12 +82,15 @@ public final class BlobVerification {
                 .setPartial(summary.getPartial())
                 .setUntilMillis(summary.getUntilMillis())
                 .build();
-        add(contents ? server.verification().verifyContents(request) : server.verification().verifyBlobs(request));
+        add(
+                contents
+                        ? server.verification().verifyContents(request)
+                        : server.verification().verifyBlobs(request));
     }
 
     void add(VerifyBlobsResponse page) {
         blobs += page.getBlobs();
-        page.getDamagedList().forEach(blob -> counts[stateOf(blob).ordinal()]++);
+        page.getDamagedList().forEach(blob -> counts.merge(stateOf(blob), 1L, Long::sum));
         Map<String, SilentDrive> silent = new LinkedHashMap<>();
         Stream.concat(silent().stream(), page.getSilentList().stream())
                 .forEach(drive -> silent.putIfAbsent(drive.getDriveId(), drive));
@@ -110,7 +114,9 @@ public final class BlobVerification {
         }
         long unread = contents
                 ? 0
-                : blob.getMissingList().stream().filter(MissingShard::getDamaged).count();
+                : blob.getMissingList().stream()
+                        .filter(MissingShard::getDamaged)
+                        .count();
         return blob.getPresent() + blob.getUnknown() + unread >= blob.getData() ? State.UNCERTAIN : State.LOST;
     }
 
@@ -127,7 +133,7 @@ public final class BlobVerification {
     }
 
     long count(State state) {
-        return counts[state.ordinal()];
+        return counts.getOrDefault(state, 0L);
     }
 
     public long readBytes() {

@@ -9,7 +9,12 @@ import java.util.List;
  * @param contentsRead false if only the indexes of the drives were asked, which do not know of unnoticed damage
  */
 public record CatalogueVerificationResult(
-        boolean fine, boolean contentsRead, boolean catalogueWentBack, BlobCounts blobs, List<DriveFindings> drives, List<Silent> silent) {
+        boolean fine,
+        boolean contentsRead,
+        boolean catalogueWentBack,
+        BlobCounts blobs,
+        List<DriveFindings> drives,
+        List<Silent> silent) {
 
     public CatalogueVerificationResult {
         drives = List.copyOf(drives);
@@ -19,8 +24,8 @@ public record CatalogueVerificationResult(
     /**
      * @param fine all shards are in place
      * @param reduced readable, but with missing shards
-     * @param uncertain readable only if unreachable drives return, or if its damaged shards, which were not read, have enough
-     *     intact units in each stripe
+     * @param uncertain readable only if unreachable drives return, or if its damaged shards, which were not read,
+     *     have enough intact units in each stripe
      * @param lost not readable
      */
     public record BlobCounts(long total, long fine, long reduced, long uncertain, long lost, List<Damaged> damaged) {

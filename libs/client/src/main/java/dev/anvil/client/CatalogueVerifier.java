@@ -74,12 +74,7 @@ public final class CatalogueVerifier {
                 blobs.readsContents(),
                 catalogueWentBack,
                 new CatalogueVerificationResult.BlobCounts(
-                        blobs.blobs(),
-                        blobs.blobs() - reduced - uncertain - lost,
-                        reduced,
-                        uncertain,
-                        lost,
-                        damaged),
+                        blobs.blobs(), blobs.blobs() - reduced - uncertain - lost, reduced, uncertain, lost, damaged),
                 drives,
                 silent.entrySet().stream()
                         .map(drive -> new CatalogueVerificationResult.Silent(drive.getKey(), drive.getValue()))
@@ -98,7 +93,10 @@ public final class CatalogueVerifier {
                         blob.getUnknown(),
                         blob.getMissingList().stream()
                                 .map(shard -> new CatalogueVerificationResult.Missing(
-                                        shard.getSlot(), shard.getDriveId(), id(shard.getShardId()), shard.getDamaged()))
+                                        shard.getSlot(),
+                                        shard.getDriveId(),
+                                        id(shard.getShardId()),
+                                        shard.getDamaged()))
                                 .toList(),
                         objects.getOrDefault(blob.getBlobId(), List.of())))
                 .toList();
