@@ -447,6 +447,11 @@ public final class Drive implements AutoCloseable {
         return executor.read(() -> reader.read(shard, stripe, end, urgency, buffers));
     }
 
+    /** Reads and verifies one unit as it is on the disk. The page cache may have an intact copy of a damaged one. */
+    public UnitData readUncached(ShardId shard, int stripe, ReadBufferAllocator buffers) {
+        return executor.read(() -> reader.readUncached(shard, stripe, buffers));
+    }
+
     /** Returns whether the shard is sealed and has all of its units. */
     public boolean contains(ShardId shard) {
         return executor.read(() -> index.contains(shard));

@@ -50,7 +50,29 @@ final class ShardReader {
         return shard.hasSeal() ? shard.units() : Integer.MAX_VALUE;
     }
 
+    /** The page cache would tell a repair that a shard is intact which the scrub has found damaged. */
     UnitData read(ShardId shard, int stripe, int end, Urgency urgency, ReadBufferAllocator buffers) {
+        return read(shard, stripe, (where, segment, unit) -> {
+            if (urgency != Urgency.CLIENT && quarantine.contains(shard)) {
+                return readFromDisk(segment, unit, buffers);
+            }
+            if (stripe == 0 && urgency != Urgency.CLIENT) {
+                readAhead.beforeScan(unit);
+            }
+            readAhead.beforeRead(where, stripe, end);
+            return records.read(segment, unit, buffers);
+        });
+    }
+
+    UnitData readUncached(ShardId shard, int stripe, ReadBufferAllocator buffers) {
+        return read(shard, stripe, (_, segment, unit) -> readFromDisk(segment, unit, buffers));
+    }
+
+    private interface UnitSource {
+        RecordReader.StoredRecord read(IndexedShard shard, Segment segment, ShardRecord unit);
+    }
+
+    private UnitData read(ShardId shard, int stripe, UnitSource source) {
         for (int moves = 0; moves <= MAX_MOVES; moves++) {
             IndexedShard where = stored(shard);
             if (stripe < 0 || stripe >= unitsOf(where)) {
@@ -62,14 +84,8 @@ final class ShardReader {
             }
             Segment segment = segments.withKey(RecordLocation.segmentOf(unit.location()));
             if (segment != null) {
-                if (stripe == 0 && urgency != Urgency.CLIENT) {
-                    readAhead.beforeScan(unit);
-                }
-                readAhead.beforeRead(where, stripe, end);
                 try {
-                    RecordReader.StoredRecord record = urgency != Urgency.CLIENT && quarantine.contains(shard)
-                            ? readFromDisk(segment, unit, buffers)
-                            : records.read(segment, unit, buffers);
+                    RecordReader.StoredRecord record = source.read(where, segment, unit);
                     return new UnitData(stripe, record.header().payloadCrc(), true, record.payload());
                 } catch (ShardCorrupt e) {
                     if (index.isLive(unit)) {
@@ -82,13 +98,10 @@ final class ShardReader {
         throw index.fail(new IndexException("shard " + shard + " refers to a missing segment"));
     }
 
-    /**
-     * The page cache would tell a repair that a shard is intact which the scrub has found damaged. These reads take
-     * turns, because each needs a buffer for direct I/O.
-     */
+    /** These reads take turns, because each needs a buffer for direct I/O. */
     private synchronized RecordReader.StoredRecord readFromDisk(
             Segment segment, ShardRecord unit, ReadBufferAllocator buffers) {
-        try (UncachedBlocks blocks = new UncachedBlocks(directory, segment.name(), ByteBuffer.allocate(unit.size()))) {
+        try (UncachedBlocks blocks = new UncachedBlocks(directory, segment.name(), ByteBuffer.allocate(0))) {
             return records.readUncached(segment, unit, blocks, buffers);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -17,6 +17,7 @@ final class UncachedBlocks implements AutoCloseable {
     private long readBytes;
     private boolean fileMissing;
 
+    /** @param block may be empty, if only one record is read */
     UncachedBlocks(DriveDirectory directory, String name, ByteBuffer block) {
         this.directory = directory;
         this.name = name;
@@ -26,7 +27,7 @@ final class UncachedBlocks implements AutoCloseable {
     /** Returns false if the file cannot be opened. The records of a block that fails are read one by one. */
     boolean tryRead(long position, ByteBuffer target) throws IOException {
         for (long at = position; target.hasRemaining(); ) {
-            int offset = (int) (at % block.capacity());
+            int offset = (int) (at % Math.max(1, block.capacity()));
             if (at - offset != blockStart) {
                 load(at - offset);
             }
@@ -50,7 +51,9 @@ final class UncachedBlocks implements AutoCloseable {
             if (file == null) {
                 file = directory.openUncached(name);
             }
-            file.read(start, block.clear());
+            if (block.clear().hasRemaining()) {
+                file.read(start, block);
+            }
             readBytes += block.position();
         } catch (IOException e) {
             fileMissing = e instanceof NoSuchFileException;

@@ -40,7 +40,7 @@ final class UnitVerifier {
         try {
             int units = drive.budget().call(Urgency.BACKGROUND, () -> drive.units(shard));
             for (int stripe = range.getFirstStripe(); stripe < end; stripe++) {
-                if (stripe >= units || !isIntact(shard, stripe, Math.min(end, units))) {
+                if (stripe >= units || !isIntact(shard, stripe)) {
                     result.addBadStripes(stripe);
                 }
             }
@@ -50,13 +50,13 @@ final class UnitVerifier {
         return result.build();
     }
 
-    private boolean isIntact(ShardId shard, int stripe, int end) {
+    private boolean isIntact(ShardId shard, int stripe) {
         if (Context.current().isCancelled()) {
             throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "CANCELLED", "the caller no longer waits");
         }
         try (var _ = drive.budget().use(Urgency.BACKGROUND);
                 ReadBufferPool.PooledBuffer buffer = buffers.newBuffer()) {
-            var _ = drive.read(shard, stripe, end, Urgency.BACKGROUND, buffer);
+            var _ = drive.readUncached(shard, stripe, buffer);
             return true;
         } catch (StorageFailure.ShardCorrupt _) {
             return false;

@@ -213,6 +213,18 @@ class DamagedDriveTest {
     }
 
     @Test
+    void uncachedReadFindsDamageBelowThePageCache() {
+        Shard shard = shardOf(2);
+        on.disk.flipBitBelowTheCache(FIRST, payloadOf(1));
+        on.assertReadable(List.of(shard));
+
+        assertThat(on.drive.readUncached(shard.id(), 0, ByteBuffer::allocate).buffer())
+                .isEqualTo(ByteBuffer.wrap(shard.units().getFirst()));
+        assertThatThrownBy(() -> on.drive.readUncached(shard.id(), 1, ByteBuffer::allocate))
+                .isInstanceOf(ShardCorrupt.class);
+    }
+
+    @Test
     void cleanStopLeavesNoIncompleteShard() throws IOException {
         Shard shard = new Shards(Seed.random()).shard(UNIT);
         on.drive.append(shard.id(), UnitData.of(0, ByteBuffer.wrap(shard.units().getFirst())));
