@@ -4,6 +4,7 @@ import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.UsageErrorHandler;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.model.crypto.SlicingGcmProvider;
 import dev.anvil.nativecode.SystemMessages;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.backup.BackupCommands;
@@ -51,6 +52,8 @@ public final class StandaloneApplication {
                     .name()
                     .equals(normalized[0])) {
                 SystemMessages.useEnglish();
+                // Nodes connect to each other before their services start.
+                SlicingGcmProvider.install();
                 // Reading the options of the other commands would prolong the start.
                 System.exit(AnvilCli.execute(commandLine(List.of(command)), normalized));
             }

@@ -1,7 +1,9 @@
 package dev.anvil.client;
 
+import dev.anvil.model.crypto.SlicingGcmProvider;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
@@ -26,6 +28,9 @@ final class GatewayChannel implements AutoCloseable {
     private final ManagedChannel channel;
 
     GatewayChannel(String host, int port, ChannelCredentials transport, @Nullable String userAgent) {
+        if (!(transport instanceof InsecureChannelCredentials)) {
+            SlicingGcmProvider.install();
+        }
         this.channel = NettyChannelBuilder.forAddress(host, port, transport)
                 .eventLoopGroup(eventLoop)
                 .channelType(NioSocketChannel.class)

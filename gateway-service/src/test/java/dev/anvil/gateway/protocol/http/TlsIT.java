@@ -15,6 +15,7 @@ import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.TlsRecordClient;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
@@ -27,10 +28,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -45,6 +50,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Both ports of a gateway use TLS, and renewed certificate files are loaded. */
@@ -91,6 +97,56 @@ class TlsIT {
             assertThat(client.exchange(signed("PUT", headers) + body).status()).isEqualTo(200);
             assertThat(client.exchange(signed("GET", "")).body().equals(body)).isTrue();
         }
+    }
+
+    /** The server keeps the beginning of a record in a pooled buffer, next to those of other connections. */
+    @ParameterizedTest
+    @ValueSource(strings = {"TLS_AES_128_GCM_SHA256", "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384"})
+    @Order(2)
+    void corruptRecordEndsOnlyItsOwnConnection(String cipherSuite) throws Exception {
+        SSLContext context = first.context();
+        byte[] request = "HEAD /ready HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+        for (int port : new int[] {gateway.s3Port(), gateway.apiPort()}) {
+            Map<TlsRecordClient, byte[]> waiting = new LinkedHashMap<>();
+            try {
+                for (int i = 0; i < 12; i++) {
+                    TlsRecordClient client = new TlsRecordClient(context, port, cipherSuite);
+                    byte[] one = client.encrypt(request);
+                    byte[] two = client.encrypt(request);
+                    waiting.put(client, two);
+                    byte[] both = ByteBuffer.allocate(one.length + two.length)
+                            .put(one)
+                            .put(two)
+                            .array();
+                    // The first response shows that the server has also read the beginning of the second record.
+                    client.send(both, 0, both.length - 1);
+                    assertThat(responseHead(client)).startsWith("HTTP/1.1 200");
+                }
+                for (int i = 0; i < 8; i++) {
+                    try (TlsRecordClient stranger = new TlsRecordClient(context, port, cipherSuite)) {
+                        stranger.sendCorruptRecord(new byte[16_000]);
+                    }
+                }
+                for (var client : waiting.entrySet()) {
+                    byte[] record = client.getValue();
+                    client.getKey().send(record, record.length - 1, record.length);
+                    assertThat(responseHead(client.getKey())).startsWith("HTTP/1.1 200");
+                }
+            } finally {
+                for (TlsRecordClient client : waiting.keySet()) {
+                    client.close();
+                }
+            }
+        }
+    }
+
+    private static String responseHead(TlsRecordClient client) throws IOException {
+        DataInputStream in = new DataInputStream(client.input());
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n") < 0) {
+            head.append((char) in.readByte());
+        }
+        return head.toString();
     }
 
     private static String signed(String method, String headers) {

@@ -1,5 +1,6 @@
 package dev.anvil.runtime.tls;
 
+import dev.anvil.model.crypto.SlicingGcmProvider;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,14 +10,16 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Creates Spring's SSL bundles from the configured files, so that Spring watches them and reads them again after
- * changes.
+ * Prepares a service for TLS. Creates Spring's SSL bundles from the configured files, so that Spring watches them and
+ * reads them again after changes.
  */
 final class TlsEnvironmentPostProcessor implements EnvironmentPostProcessor {
     private static final String BUNDLES = "spring.ssl.bundle.pem.";
 
     @Override
     public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+        // Also without certificates, because a service may connect to others by TLS.
+        SlicingGcmProvider.install();
         Map<String, Object> bundles = new HashMap<>();
         TlsFiles.ofPublicPorts(name -> environment.getProperty(name, ""))
                 .ifPresent(files -> add(bundles, PublicTlsBundleName.BUNDLE, files));
