@@ -2,40 +2,26 @@ package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.runtime.http.TrustedProxies;
 import jakarta.servlet.http.HttpServletRequest;
-import java.net.InetSocketAddress;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the address and scheme that a client uses, also behind a trusted proxy.
  *
- * <p>Connections to the shared port reach Tomcat from inside the process. The relay registers the client for each of
- * its local ports as long as the connection lasts.
+ * <p>Connections to the shared port reach Tomcat from inside the process. Their {@link RelayHeader} names the
+ * client.
  */
 public final class ClientAddressResolver {
     private final TrustedProxies trustedProxies;
-    private final Map<Integer, Relayed> clientsByRelayPort = new ConcurrentHashMap<>();
-
-    private record Relayed(String client, int serverPort) {}
 
     /** @param trustedProxies addresses, and ranges such as {@code 10.0.0.0/8} */
     public ClientAddressResolver(List<String> trustedProxies) {
         this.trustedProxies = new TrustedProxies(trustedProxies);
     }
 
-    public void register(int relayPort, InetSocketAddress client, int serverPort) {
-        clientsByRelayPort.put(relayPort, new Relayed(client.getAddress().getHostAddress(), serverPort));
-    }
-
-    public void unregister(int relayPort) {
-        clientsByRelayPort.remove(relayPort);
-    }
-
-    String addressOf(HttpServletRequest request) {
+    String addressOf(HttpServletRequest request) throws IOException {
         return addressOf(peerAddress(request), name -> Collections.list(request.getHeaders(name)));
     }
 
@@ -49,7 +35,7 @@ public final class ClientAddressResolver {
         return trustedProxies.clientAddress(peer, headers);
     }
 
-    String schemeOf(HttpServletRequest request) {
+    String schemeOf(HttpServletRequest request) throws IOException {
         return schemeOf(peerAddress(request), request.getScheme(), name -> Collections.list(request.getHeaders(name)));
     }
 
@@ -65,19 +51,13 @@ public final class ClientAddressResolver {
     }
 
     /** Returns the port of this gateway to which the client has connected. */
-    int serverPortOf(HttpServletRequest request) {
-        Relayed relayed = relayed(request);
+    int serverPortOf(HttpServletRequest request) throws IOException {
+        RelayHeader relayed = TomcatInternalsValve.channel(request).relayHeader();
         return relayed == null ? request.getLocalPort() : relayed.serverPort();
     }
 
-    private String peerAddress(HttpServletRequest request) {
-        Relayed relayed = relayed(request);
-        return relayed == null ? request.getRemoteAddr() : relayed.client();
-    }
-
-    private @Nullable Relayed relayed(HttpServletRequest request) {
-        return request.getRemoteAddr().equals(request.getLocalAddr())
-                ? clientsByRelayPort.get(request.getRemotePort())
-                : null;
+    private static String peerAddress(HttpServletRequest request) throws IOException {
+        RelayHeader relayed = TomcatInternalsValve.channel(request).relayHeader();
+        return relayed == null ? request.getRemoteAddr() : relayed.client().getHostAddress();
     }
 }

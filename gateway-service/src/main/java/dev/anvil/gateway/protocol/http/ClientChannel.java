@@ -62,6 +62,10 @@ final class ClientChannel extends NioChannel {
     private final ByteBuffer none = ByteBuffer.allocate(0);
     private ByteBuffer pending = none;
 
+    /** The part of the relay's header that has arrived, or null if no header is expected any more. */
+    private @Nullable ByteBuffer partialHeader;
+
+    private @Nullable RelayHeader relayHeader;
     private @Nullable IOException failure;
     private @Nullable InputWait inputWait;
     private volatile @Nullable SlowTransferDetector transfer;
@@ -76,6 +80,17 @@ final class ClientChannel extends NioChannel {
         this.memory = memory;
         this.weight = weight;
         this.silenceNanos = silence.toNanos();
+    }
+
+    /** No request is read from this connection unless it begins with a valid {@link RelayHeader}. */
+    void requireRelayHeader() {
+        partialHeader = ByteBuffer.allocate(RelayHeader.BYTES);
+    }
+
+    /** Returns null if the client has connected to Tomcat itself. */
+    @Nullable
+    RelayHeader relayHeader() {
+        return relayHeader;
     }
 
     /** Sets how much of the memory for clients this connection has. */
@@ -140,7 +155,7 @@ final class ClientChannel extends NioChannel {
     public int read(ByteBuffer target) throws IOException {
         // Tomcat has limited the buffer of the request to the size of its own small one.
         target.limit(target.capacity());
-        int count = transport.read(target);
+        int count = readAfterHeader(target);
         if (count == 0) {
             readPermit.release();
         }
@@ -148,6 +163,19 @@ final class ClientChannel extends NioChannel {
             count = transport.read(target);
         }
         return count;
+    }
+
+    private int readAfterHeader(ByteBuffer target) throws IOException {
+        ByteBuffer header = partialHeader;
+        if (header != null) {
+            int count = transport.read(header);
+            if (header.hasRemaining()) {
+                return Math.min(count, 0);
+            }
+            relayHeader = RelayHeader.decode(header.array());
+            partialHeader = null;
+        }
+        return transport.read(target);
     }
 
     /** Keeps the system from buffering megabytes for this client. It cannot be undone. */

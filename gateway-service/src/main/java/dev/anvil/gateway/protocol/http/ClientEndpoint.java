@@ -38,6 +38,11 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
 
     private ClientMemory memory = new ClientMemory(0, 0, 0);
     private int weight;
+    private boolean relayed;
+
+    void requireRelayHeaders() {
+        relayed = true;
+    }
 
     void chargeTo(ClientMemory shared, int connectionWeight) {
         memory = shared;
@@ -62,6 +67,9 @@ final class ClientEndpoint extends EvictingHttp11Protocol.EvictingEndpoint {
     protected NioChannel createChannel(SocketBufferHandler buffers) {
         NioChannel transport = isSSLEnabled() ? new TlsChannel(this) : new NioChannel(buffers);
         var channel = new ClientChannel(buffers, transport, memory, weight, Duration.ofMillis(getConnectionTimeout()));
+        if (relayed) {
+            channel.requireRelayHeader();
+        }
         channel.charge(idleBytes());
         return channel;
     }

@@ -19,6 +19,7 @@ public final class LoopbackConnector {
 
     Connector create(boolean tls) {
         Connector created = new Connector(S3Http11Protocol.class.getName());
+        ((S3Http11Protocol) created.getProtocolHandler()).requireRelayHeaders();
         created.setPort(0);
         // These describe the connection of the client.
         created.setScheme(tls ? "https" : "http");

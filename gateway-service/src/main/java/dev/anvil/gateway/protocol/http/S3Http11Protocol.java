@@ -27,6 +27,11 @@ public final class S3Http11Protocol extends EvictingHttp11Protocol {
         ((ClientEndpoint) getEndpoint()).chargeTo(memory, weight);
     }
 
+    /** Must be called before the start. */
+    void requireRelayHeaders() {
+        ((ClientEndpoint) getEndpoint()).requireRelayHeaders();
+    }
+
     @Override
     public int getDesiredBufferSize() {
         return SERVLET_BUFFER_BYTES;

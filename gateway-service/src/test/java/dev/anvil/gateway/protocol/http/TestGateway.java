@@ -106,6 +106,11 @@ final class TestGateway implements AutoCloseable {
         return context.getBean(GrpcServerLifecycle.class).getPort();
     }
 
+    /** Returns the port of Tomcat to which the shared port relays. */
+    int relayPort() {
+        return context.getBean(LoopbackConnector.class).address().getPort();
+    }
+
     Admission admission() {
         return context.getBean(Admission.class);
     }

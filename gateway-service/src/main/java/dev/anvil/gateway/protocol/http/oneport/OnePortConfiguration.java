@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http.oneport;
 
-import dev.anvil.gateway.protocol.http.ClientAddressResolver;
 import dev.anvil.gateway.protocol.http.ClientConnectionSettings;
 import dev.anvil.gateway.protocol.http.ListenAddresses;
 import dev.anvil.gateway.protocol.http.LoopbackConnector;
@@ -80,7 +79,6 @@ class OnePortConfiguration {
     NettyGrpcServerFactory grpcServerFactory(
             ListenAddresses addresses,
             LoopbackConnector tomcat,
-            ClientAddressResolver clients,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
             OnePortMemoryLimits memory,
@@ -111,7 +109,7 @@ class OnePortConfiguration {
                 addresses.api(),
                 allCustomizers,
                 new OnePortNegotiator(
-                        new TomcatConnectionFactory(tomcat::address, clients, memory.unsentRequests()),
+                        new TomcatConnectionFactory(tomcat::address, memory.unsentRequests()),
                         Optional.ofNullable(nodePort.getIfAvailable()),
                         OnePortTls.of(bundles, localPlaintext.getIfAvailable() != null),
                         connectionSettings,

@@ -1,8 +1,9 @@
 package dev.anvil.gateway.protocol.http.oneport;
 
-import dev.anvil.gateway.protocol.http.ClientAddressResolver;
+import dev.anvil.gateway.protocol.http.RelayHeader;
 import dev.anvil.runtime.memory.MemoryAccount;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -15,7 +16,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.function.Supplier;
 
-/** Opens connections to Tomcat for clients of the shared port, and registers the clients' addresses. */
+/** Opens connections to Tomcat for clients of the shared port, each of which begins with a {@link RelayHeader}. */
 final class TomcatConnectionFactory {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
@@ -25,15 +26,10 @@ final class TomcatConnectionFactory {
     private static final WriteBufferWaterMark WATER_MARKS = new WriteBufferWaterMark(64 * 1024, 256 * 1024);
 
     private final Supplier<? extends SocketAddress> tomcatAddress;
-    private final ClientAddressResolver clients;
     private final MemoryAccount unsentRequests;
 
-    TomcatConnectionFactory(
-            Supplier<? extends SocketAddress> tomcatAddress,
-            ClientAddressResolver clients,
-            MemoryAccount unsentRequests) {
+    TomcatConnectionFactory(Supplier<? extends SocketAddress> tomcatAddress, MemoryAccount unsentRequests) {
         this.tomcatAddress = tomcatAddress;
-        this.clients = clients;
         this.unsentRequests = unsentRequests;
     }
 
@@ -44,19 +40,9 @@ final class TomcatConnectionFactory {
 
     /** Connects to Tomcat, without reading from the new connection yet. */
     ChannelFuture open(Channel client, ChannelHandler... handlers) {
-        ChannelFuture connecting = connect(client, tomcatAddress.get(), handlers);
-        connecting.addListener(connected -> {
-            if (connected.isSuccess()
-                    && client.remoteAddress() instanceof InetSocketAddress address
-                    && client.localAddress() instanceof InetSocketAddress local) {
-                registerClient(connecting.channel(), address, local.getPort());
-            }
-        });
-        return connecting;
-    }
-
-    /** Connects to a server of this process, without reading from the new connection yet. */
-    static ChannelFuture connect(Channel client, SocketAddress server, ChannelHandler... handlers) {
+        RelayHeader header = new RelayHeader(
+                ((InetSocketAddress) client.remoteAddress()).getAddress(),
+                ((InetSocketAddress) client.localAddress()).getPort());
         return new Bootstrap()
                 // Both sides use the same event loop, so their handlers never run concurrently.
                 .group(client.eventLoop())
@@ -70,16 +56,12 @@ final class TomcatConnectionFactory {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel created) {
+                        // The header is sent with the first request.
+                        created.write(Unpooled.wrappedBuffer(header.encode()));
                         created.pipeline().addLast(handlers);
                     }
                 })
-                .connect(server);
-    }
-
-    private void registerClient(Channel server, InetSocketAddress client, int serverPort) {
-        int relayPort = ((InetSocketAddress) server.localAddress()).getPort();
-        clients.register(relayPort, client, serverPort);
-        server.closeFuture().addListener(_ -> clients.unregister(relayPort));
+                .connect(tomcatAddress.get());
     }
 
     static AdaptiveRecvByteBufAllocator receiveBufferAllocator() {
