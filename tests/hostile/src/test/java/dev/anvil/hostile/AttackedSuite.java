@@ -1,5 +1,8 @@
 package dev.anvil.hostile;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.PutReplicationRequest;
@@ -17,11 +20,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
@@ -35,46 +41,86 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
  *
  * @param wellBehaved the credentials of the well-behaved client, which is another user than the attackers use
  */
-record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowServer slowServer) {
+record AttackedSuite(Instance process, Transport transport, Target target, SigV4 wellBehaved, SlowServer slowServer) {
     private static final int LARGE = 24 << 20;
 
     /** For a request with its retries. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    static AttackedSuite start(Path data) throws IOException, InterruptedException {
+    private static final Duration CONSOLE_START = Duration.ofMinutes(5);
+
+    static AttackedSuite start(Path data, Transport transport) throws IOException, InterruptedException {
         SlowServer slowServer = new SlowServer();
+        URI s3Port = transport.uri("127.0.0.1:" + FreePorts.one());
         Instance process = Instance.up(
-                        data, settings(slowServer.address()), "--console", "127.0.0.1:" + FreePorts.one())
-                .awaitConsole();
+                data,
+                settings(slowServer.address(), transport),
+                "--s3",
+                s3Port.getAuthority(),
+                "--console",
+                "127.0.0.1:" + FreePorts.one());
+        boolean started = false;
+        try {
+            AttackedSuite suite = prepare(process, transport, s3Port, slowServer);
+            started = true;
+            return suite;
+        } finally {
+            if (!started) {
+                process.close();
+                slowServer.close();
+            }
+        }
+    }
+
+    private static AttackedSuite prepare(Instance process, Transport transport, URI s3Port, SlowServer slowServer)
+            throws IOException {
         String[] gossip = process.value("ANVIL_CLUSTER").split("/", -1);
         SigV4 credentials = new SigV4(
-                process.s3Endpoint(),
+                s3Port,
                 process.value("AWS_ACCESS_KEY_ID"),
                 process.value("AWS_SECRET_ACCESS_KEY"),
                 process.value("AWS_DEFAULT_REGION"));
         Target target = new Target(
-                process.s3Endpoint(),
-                process.apiEndpoint(),
+                s3Port,
+                transport.uri(process.apiEndpoint().getAuthority()),
                 URI.create(process.value("ANVIL_MANAGEMENT")),
                 URI.create(process.value("ANVIL_CONSOLE")),
                 Stream.of("METADATA", "STORAGE_NODE", "MEMBERSHIP")
-                        .map(name -> URI.create(
-                                "http://" + process.variablesIn("services.env").get(name)))
+                        .map(name -> transport.uri(Objects.requireNonNull(
+                                process.variablesIn("services.env").get(name))))
                         .toList(),
                 Integer.parseInt(gossip[4]),
                 slowServer.address(),
                 URI.create(process.value("GLOBAL_DATABASE_URL")),
                 credentials);
+        requireAnswers(target);
         defineBrokers(target);
-        try (S3Client s3 = client(credentials)) {
+        try (S3Client s3 = process.client()) {
             prepare(s3);
         }
-        return new AttackedSuite(process, target, otherUser(target), slowServer);
+        return new AttackedSuite(process, transport, target, otherUser(target), slowServer);
+    }
+
+    /** An attack on a port that its client cannot speak to would always pass. This also starts the console. */
+    private static void requireAnswers(Target target) throws IOException {
+        for (URI port : target.httpPorts()) {
+            try (RawConnection connection = new RawConnection(port, CONSOLE_START)) {
+                assertThat(connection.send(Target.head(port, "GET /sign-in")).status(CONSOLE_START))
+                        .as("status of %s", port)
+                        .isPositive();
+            }
+        }
+        for (URI port : target.services()) {
+            try (RawConnection connection = new RawConnection(port)) {
+                connection.send(Http2Frames.PREFACE_AND_SETTINGS);
+                await("settings of " + port).until(() -> connection.readAvailable().length > 0);
+            }
+        }
     }
 
     /** Returns settings with which the suite asks this server to verify people, and sends events to it. */
-    private static Map<String, String> settings(URI server) {
-        return Map.of(
+    private static Map<String, String> settings(URI server, Transport transport) {
+        Map<String, String> settings = new HashMap<>(Map.of(
                 // Otherwise a full collection leaves up to 5 % of the heap as garbage, which would count as live.
                 // A heap that may grow would hide memory that belongs to no account.
                 "ANVIL_JAVA_OPTS",
@@ -93,7 +139,18 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                 "ANVIL_IDENTITY_LDAP_URL",
                 "ldap://" + server.getAuthority(),
                 "ANVIL_IDENTITY_LDAP_BIND_DN",
-                "uid={},dc=example");
+                "uid={},dc=example"));
+        if (transport == Transport.TLS) {
+            for (String name : List.of("TLS_CERTIFICATE", "CLUSTER_TLS_CERTIFICATE", "CLUSTER_TLS_CA")) {
+                settings.put("ANVIL_" + name, SuiteCertificate.CERTIFICATE.toString());
+            }
+            for (String name : List.of("TLS_KEY", "CLUSTER_TLS_KEY")) {
+                settings.put("ANVIL_" + name, SuiteCertificate.KEY.toString());
+            }
+            // The ports of the services use the JDK's TLS, as those of separate services do.
+            settings.merge("ANVIL_JAVA_OPTS", " -Dio.netty.handler.ssl.noOpenSsl=true", String::concat);
+        }
+        return settings;
     }
 
     private static void defineBrokers(Target target) {
@@ -196,18 +253,28 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
         return process.log().lines().filter(line -> line.contains(" ERROR ")).toList();
     }
 
-    S3Client client() {
-        return client(wellBehaved);
+    /** With TLS, programs on this machine can also use the shared port without it. */
+    List<URI> portsOfClients() {
+        return Stream.of(target.s3(), target.api(), process.apiEndpoint())
+                .distinct()
+                .toList();
     }
 
-    /** Returns an ordinary SDK client with its default retries. */
-    private static S3Client client(SigV4 credentials) {
+    /** Returns an SDK client with its default retries, which neither sends nor verifies checksums. */
+    S3Client wellBehavedClient(URI port) {
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder();
+        if (Target.usesTls(port)) {
+            http.tlsTrustManagersProvider(() -> SuiteCertificate.MANAGERS.getTrustManagers());
+        }
         return S3Client.builder()
-                .endpointOverride(credentials.endpoint())
-                .region(Region.of(credentials.region()))
-                .credentialsProvider(StaticCredentialsProvider.create(
-                        AwsBasicCredentials.create(credentials.keyId(), credentials.secret())))
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .endpointOverride(port)
+                .region(Region.of(wellBehaved.region()))
+                .credentialsProvider(AnonymousCredentialsProvider.create())
+                .httpClientBuilder(defaults -> new UnsignedPayloadClient(
+                        http.buildWithDefaults(defaults),
+                        new SigV4(port, wellBehaved.keyId(), wellBehaved.secret(), wellBehaved.region())))
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .forcePathStyle(true)
                 .overrideConfiguration(configuration -> configuration.apiCallTimeout(TIMEOUT))
                 .build();

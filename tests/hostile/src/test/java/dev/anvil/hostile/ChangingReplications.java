@@ -34,7 +34,7 @@ record ChangingReplications(Target target, Violations violations) implements Att
                 putRules(random),
                 request("GET", "", "replication", ""),
                 request("DELETE", "", "replication", ""));
-        RequestsAtOnce.send(target.s3(), requests, Many.REQUESTS_OF_ONE_USER, TIMEOUT, violations);
+        RequestsAtOnce.send(target.s3Ports(), requests, Many.REQUESTS_OF_ONE_USER, TIMEOUT, violations);
     }
 
     private String putRules(SplittableRandom random) {

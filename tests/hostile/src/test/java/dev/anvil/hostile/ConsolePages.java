@@ -57,6 +57,6 @@ final class ConsolePages implements Attack {
                         .map(page -> ConsoleRequests.post(
                                 target, page, own, "document=" + "%5B".repeat(FORM / 3) + "&policy=" + "a".repeat(9)))
                         .toList();
-        RequestsAtOnce.send(target.console(), requests, AT_ONCE, TIMEOUT, violations);
+        RequestsAtOnce.send(List.of(target.console()), requests, AT_ONCE, TIMEOUT, violations);
     }
 }

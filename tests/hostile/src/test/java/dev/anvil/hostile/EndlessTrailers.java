@@ -39,7 +39,7 @@ final class EndlessTrailers implements Attack {
         List<RawConnection> connections = new ArrayList<>();
         try {
             for (int i = 0; i < CONNECTIONS; i++) {
-                connections.add(new RawConnection(target.s3()).send(head + "0\r\n"));
+                connections.add(new RawConnection(target.s3Port(i)).send(head + "0\r\n"));
             }
             for (int step = 0; step < STEPS && !connections.isEmpty() && !deadline.hasPassed(); step++) {
                 for (RawConnection connection : List.copyOf(connections)) {

@@ -15,6 +15,9 @@ import java.util.function.Function;
 final class HeldConnections implements Attack {
     private static final Duration STEP = Duration.ofMillis(500);
 
+    /** Thousands of TLS handshakes take minutes on a busy machine. */
+    private static final Duration MAX_OPENING = Duration.ofSeconds(10);
+
     private final List<URI> ports;
     private final int connections;
     private final Function<SplittableRandom, String> beginning;
@@ -45,7 +48,8 @@ final class HeldConnections implements Attack {
     }
 
     private void open(List<RawConnection> held, SplittableRandom random) {
-        for (int i = held.size(); i < connections; i++) {
+        Deadline end = Deadline.after(MAX_OPENING);
+        for (int i = held.size(); i < connections && !end.hasPassed(); i++) {
             try {
                 held.add(new RawConnection(ports.get(random.nextInt(ports.size()))).send(beginning.apply(random)));
             } catch (IOException _) {

@@ -41,7 +41,7 @@ final class HistoryCalls implements Attack {
                 request("/public", "CreateBranch", "{\"quotaBytes\":1e999999999}"),
                 request("/", "UndeleteBucket", "{\"bucket\":\"" + "a".repeat(100_000) + "\"}"),
                 request("/", "ListDeletedBuckets", ""));
-        RequestsAtOnce.send(target.s3(), requests, AT_ONCE, TIMEOUT, violations);
+        RequestsAtOnce.send(target.s3Ports(), requests, AT_ONCE, TIMEOUT, violations);
     }
 
     private String request(String path, String method, String json) {

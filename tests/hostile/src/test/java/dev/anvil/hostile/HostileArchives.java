@@ -42,7 +42,7 @@ final class HostileArchives implements Attack {
                                 "x-amz-meta-snowball-auto-extract",
                                 "true"));
         RequestsAtOnce.send(
-                target.s3(),
+                target.s3Ports(),
                 List.of(head + new String(archive, StandardCharsets.ISO_8859_1)),
                 AT_ONCE,
                 TIMEOUT,

@@ -19,26 +19,31 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Runs all kinds of attacks one by one against a suite with default settings. Meanwhile a well-behaved client must get
  * its responses, and afterwards the process must not use more resources than before. The long check also judges how
  * long the client waits.
  *
+ * <p>An attack uses all ports that speak its protocol at the same time. The long check runs each attack with and
+ * without TLS. Otherwise the seed chooses one of the two for it.
+ *
  * <p>{@code -Danvil.hostile.seconds=3600} sets the duration, {@code -Danvil.hostile.scenario=NAME,NAME} selects
- * attacks, and {@code -Danvil.seed=N} repeats a run.
+ * attacks, {@code -Danvil.hostile.transports=PLAIN,TLS} their transports, and {@code -Danvil.seed=N} repeats a run.
  */
 @RunsIn({Level.CI, Level.ATTACKS})
 class HostileClientsIT {
     private static final Set<String> ONLY =
             Set.of(System.getProperty("anvil.hostile.scenario", "").split(","));
 
+    private static final String TRANSPORTS = System.getProperty("anvil.hostile.transports", "");
+
     private static final long SEED = Seed.value();
 
-    private static final Duration ATTACK = Duration.ofSeconds(Long.getLong("anvil.hostile.seconds", 90))
-            .dividedBy(scenarios().count());
+    private static final Duration ATTACK =
+            Duration.ofSeconds(Long.getLong("anvil.hostile.seconds", 90)).dividedBy(turns().count());
 
     private static final Duration QUIET = Duration.ofSeconds(1);
 
@@ -80,9 +85,22 @@ class HostileClientsIT {
     private static @Nullable AttackedSuite suite;
     private static int starts;
 
-    static Stream<Scenario> scenarios() {
-        return Arrays.stream(Scenario.values())
-                .filter(scenario -> ONLY.equals(Set.of("")) || ONLY.contains(scenario.name()));
+    /** The turns of one transport follow each other, because they share a process. */
+    static Stream<Arguments> turns() {
+        return Arrays.stream(Transport.values())
+                .flatMap(transport -> Arrays.stream(Scenario.values())
+                        .filter(scenario -> ONLY.equals(Set.of("")) || ONLY.contains(scenario.name()))
+                        .filter(scenario -> runs(scenario, transport))
+                        .map(scenario -> Arguments.of(scenario, transport)));
+    }
+
+    private static boolean runs(Scenario scenario, Transport transport) {
+        if (scenario == Scenario.CORRUPT_TLS_RECORDS) {
+            return transport == Transport.TLS;
+        }
+        return TRANSPORTS.isEmpty()
+                ? Math.floorMod(SEED + scenario.ordinal(), 2) == transport.ordinal()
+                : TRANSPORTS.contains(transport.name());
     }
 
     @AfterAll
@@ -94,9 +112,9 @@ class HostileClientsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("scenarios")
-    void wellBehavedClientIsServedDuringTheAttack(Scenario scenario) throws Exception {
-        AttackedSuite attacked = suite();
+    @MethodSource("turns")
+    void wellBehavedClientIsServedDuringTheAttack(Scenario scenario, Transport transport) throws Exception {
+        AttackedSuite attacked = suite(transport);
         boolean survived = false;
         try {
             attack(scenario, attacked);
@@ -110,10 +128,13 @@ class HostileClientsIT {
         }
     }
 
-    private static AttackedSuite suite() throws IOException, InterruptedException {
+    private static AttackedSuite suite(Transport transport) throws IOException, InterruptedException {
+        if (suite != null && suite.transport() != transport) {
+            stop();
+        }
         AttackedSuite running = suite;
         if (running == null) {
-            running = AttackedSuite.start(folder.resolve("data-" + starts++));
+            running = AttackedSuite.start(folder.resolve("data-" + starts++), transport);
             suite = running;
             // The first requests load classes.
             var _ = withoutAttack(running);
@@ -122,11 +143,9 @@ class HostileClientsIT {
     }
 
     private static WellBehavedClient.Outcome withoutAttack(AttackedSuite attacked) throws InterruptedException {
-        try (S3Client s3 = attacked.client()) {
-            WellBehavedClient client = new WellBehavedClient(s3, SEED);
-            Deadline.after(QUIET).pause(QUIET);
-            return client.finish();
-        }
+        WellBehavedClient client = new WellBehavedClient(attacked, SEED);
+        Deadline.after(QUIET).pause(QUIET);
+        return client.finish();
     }
 
     private static void attack(Scenario scenario, AttackedSuite attacked) throws Exception {
@@ -138,9 +157,8 @@ class HostileClientsIT {
         WellBehavedClient.Outcome attackedClient;
         long peak;
         Future<Long> liveHeap;
-        try (S3Client s3 = attacked.client();
-                PeakMemory memory = new PeakMemory(attacked.handle())) {
-            WellBehavedClient client = new WellBehavedClient(s3, seed);
+        try (PeakMemory memory = new PeakMemory(attacked.handle())) {
+            WellBehavedClient client = new WellBehavedClient(attacked, seed);
             if (WITHOUT_ANY_RIGHT.contains(scenario)) {
                 client.alsoVisit(attacked.target());
             }
@@ -153,8 +171,8 @@ class HostileClientsIT {
             }
             peak = memory.mebibytes();
         }
-        System.out.println(scenario.description() + " by -Danvil.seed=" + SEED + ": " + attackedClient + "; at most "
-                + peak + " MiB resident");
+        System.out.println(scenario.description() + ", " + attacked.transport() + ", by -Danvil.seed=" + SEED + ": "
+                + attackedClient + "; at most " + peak + " MiB resident");
 
         assertThat(attacked.handle().isAlive())
                 .as("the process is running: %s", attacked.process().output())

@@ -61,7 +61,7 @@ final class HugeDocuments implements Attack {
         String head = head(operation, document, random.nextBoolean());
         try {
             for (int i = 0; i < AT_ONCE; i++) {
-                connections.add(new RawConnection(target.s3()).send(head));
+                connections.add(new RawConnection(target.s3Port(i)).send(head));
             }
             // All but the last bytes first, so that the documents are in memory together.
             for (int part = 0; part < 2; part++) {

@@ -6,7 +6,6 @@ import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.net.URI;
@@ -75,9 +74,7 @@ final class HugeMessages implements Attack {
         List<Future<byte[]>> calls = new ArrayList<>();
         try {
             for (int i = 0; i < AT_ONCE; i++) {
-                ManagedChannel channel = NettyChannelBuilder.forAddress(port.getHost(), port.getPort())
-                        .usePlaintext()
-                        .build();
+                ManagedChannel channel = Target.channel(port);
                 channels.add(channel);
                 calls.add(ClientCalls.futureUnaryCall(
                         channel.newCall(

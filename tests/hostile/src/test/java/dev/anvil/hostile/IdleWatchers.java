@@ -26,8 +26,7 @@ record IdleWatchers(Target target) implements Attack {
     @Override
     public void round(SplittableRandom random, Deadline deadline) throws IOException, InterruptedException {
         Thread calls = Thread.startVirtualThread(() -> call(deadline));
-        new HeldConnections(List.of(target.s3(), target.api()), Many.CONNECTIONS, this::request, "")
-                .round(random, deadline);
+        new HeldConnections(target.s3Ports(), Many.CONNECTIONS, this::request, "").round(random, deadline);
         calls.join();
     }
 

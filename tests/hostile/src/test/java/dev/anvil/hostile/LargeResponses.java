@@ -58,7 +58,7 @@ final class LargeResponses implements Attack {
     public void round(SplittableRandom random, Deadline deadline) throws IOException {
         try (RawConnection calls = new RawConnection(target.api())) {
             calls.send(callsWithoutWindow());
-            new HeldConnections(List.of(target.s3()), Many.REQUESTS, this::request, "").round(random, deadline);
+            new HeldConnections(target.s3Ports(), Many.REQUESTS, this::request, "").round(random, deadline);
         }
     }
 

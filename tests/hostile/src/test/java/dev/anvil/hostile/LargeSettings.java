@@ -42,7 +42,7 @@ final class LargeSettings implements Attack {
         // Does not stop at the deadline, because fewer buckets are harmless.
         for (int first = 0; first < BUCKETS; first += AT_ONCE) {
             RequestsAtOnce.send(
-                    target.s3(),
+                    target.s3Ports(),
                     IntStream.range(first, first + AT_ONCE)
                             .mapToObj(number -> target.head("GET /" + BUCKET + "-" + number + "/key"))
                             .toList(),

@@ -85,7 +85,7 @@ final class LongComputations implements Attack {
             prepared = true;
         }
         RequestsAtOnce.send(
-                target.s3(), List.of(random.nextBoolean() ? deletion : completion), AT_ONCE, TIMEOUT, violations);
+                target.s3Ports(), List.of(random.nextBoolean() ? deletion : completion), AT_ONCE, TIMEOUT, violations);
     }
 
     private void prepare() throws IOException {

@@ -40,7 +40,7 @@ final class LongWildcards implements Attack {
         List<RawConnection> connections = new ArrayList<>();
         try {
             for (int i = 0; i < REQUESTS; i++) {
-                connections.add(new RawConnection(target.s3()).send(anonymous));
+                connections.add(new RawConnection(target.s3Port(i)).send(anonymous));
             }
             for (RawConnection connection : connections) {
                 if (connection.status(TIMEOUT) == 0) {

@@ -10,7 +10,6 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,10 +55,7 @@ final class ManyGrpcUploads implements Attack {
             Metadata headers = new Metadata();
             headers.put(AUTHORIZATION, "Bearer " + target.token());
             for (int i = 0; i < UPLOADS; i++) {
-                ManagedChannel channel = NettyChannelBuilder.forAddress(
-                                target.api().getHost(), target.api().getPort())
-                        .usePlaintext()
-                        .build();
+                ManagedChannel channel = Target.channel(target.api());
                 channels.add(channel);
                 uploads.add(begin(channel, headers, i));
             }

@@ -52,6 +52,10 @@ final class Previews implements Attack {
         }
         String page = "/buckets/" + Target.PUBLIC_BUCKET + "/object?key=" + document.name();
         RequestsAtOnce.send(
-                target.console(), List.of(ConsoleRequests.get(target, page, cookie)), AT_ONCE, TIMEOUT, violations);
+                List.of(target.console()),
+                List.of(ConsoleRequests.get(target, page, cookie)),
+                AT_ONCE,
+                TIMEOUT,
+                violations);
     }
 }

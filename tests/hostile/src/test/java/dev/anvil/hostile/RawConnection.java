@@ -1,5 +1,6 @@
 package dev.anvil.hostile;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -9,23 +10,47 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
-/** A TCP connection that sends exact bytes, and reads only when the test requests it. */
+/** A connection that sends exact bytes, and reads only when the test requests it. It uses TLS for {@code https}. */
 final class RawConnection implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
+    private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_LINE = 8_000;
 
-    private final Socket socket = new Socket();
+    private final Socket wire = new Socket();
+    private final Socket socket;
 
     RawConnection(URI target) throws IOException {
+        this(target, HANDSHAKE);
+    }
+
+    RawConnection(URI target, Duration handshake) throws IOException {
         try {
             // With a small buffer unread responses remain on the server.
-            socket.setReceiveBufferSize(4_096);
-            socket.connect(new InetSocketAddress(target.getHost(), target.getPort()), CONNECT_MILLIS);
+            wire.setReceiveBufferSize(4_096);
+            wire.connect(new InetSocketAddress(target.getHost(), target.getPort()), CONNECT_MILLIS);
+            socket = Target.usesTls(target) ? startTls(target, handshake) : wire;
         } catch (IOException e) {
-            socket.close();
+            wire.close();
             throw e;
         }
+    }
+
+    private Socket startTls(URI target, Duration patience) throws IOException {
+        wire.setTcpNoDelay(true);
+        wire.setSoTimeout((int) patience.toMillis());
+        SSLSocket tls = (SSLSocket) SuiteCertificate.CONTEXT
+                .getSocketFactory()
+                .createSocket(wire, target.getHost(), target.getPort(), true);
+        SSLParameters parameters = tls.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"http/1.1", "h2"});
+        // This version resumes a session without a key exchange, so that an attack gets its connections in time.
+        parameters.setProtocols(new String[] {"TLSv1.2"});
+        tls.setSSLParameters(parameters);
+        tls.startHandshake();
+        return tls;
     }
 
     RawConnection send(String text) throws IOException {
@@ -73,7 +98,21 @@ final class RawConnection implements AutoCloseable {
     /** Returns what has arrived, without waiting. */
     byte[] readAvailable() throws IOException {
         InputStream in = socket.getInputStream();
-        return in.readNBytes(in.available());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        socket.setSoTimeout(1);
+        try {
+            // TLS counts only the bytes that it has decrypted.
+            while (in.available() > 0 || wire.getInputStream().available() > 0) {
+                byte[] next = in.readNBytes(Math.max(1, in.available()));
+                if (next.length == 0) {
+                    break;
+                }
+                bytes.writeBytes(next);
+            }
+        } catch (SocketTimeoutException _) {
+            // The record is incomplete, or contains no data.
+        }
+        return bytes.toByteArray();
     }
 
     /** Closes the sending direction. Reading is still possible. */
@@ -83,11 +122,11 @@ final class RawConnection implements AutoCloseable {
 
     /** Makes {@link #close} send a reset, like a machine that crashed. */
     void resetAtClose() throws IOException {
-        socket.setSoLinger(true, 0);
+        wire.setSoLinger(true, 0);
     }
 
     @Override
     public void close() throws IOException {
-        socket.close();
+        wire.close();
     }
 }

@@ -37,7 +37,7 @@ final class RefusedPuts implements Attack {
             Map<String, String> headers = new java.util.HashMap<>(wrong);
             headers.put("content-length", Integer.toString(BYTES));
             String head = target.credentials().head("PUT", "/public/small", "", headers);
-            try (RawConnection connection = new RawConnection(target.s3())) {
+            try (RawConnection connection = new RawConnection(target.s3Port(i))) {
                 connection.send(head).send(body);
                 int status = connection.status(TIMEOUT);
                 violations.check(status, head);

@@ -2,6 +2,7 @@ package dev.anvil.hostile;
 
 import java.io.IOException;
 import java.net.SocketException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -28,38 +29,44 @@ final class Replays implements Attack {
 
     @Override
     public void round(SplittableRandom random, Deadline deadline) throws IOException {
+        for (URI port : target.s3Ports()) {
+            replay(port, deadline);
+        }
+    }
+
+    private void replay(URI port, Deadline deadline) throws IOException {
         SigV4 keys = target.credentials();
         String old = keys.head(
                 "GET", "/public", "list-type=2", Map.of(), Instant.now().minus(AGE));
         String early = keys.head(
                 "GET", "/public", "list-type=2", Map.of(), Instant.now().plus(AGE));
         String fresh = keys.head("GET", "/public", "list-type=2", Map.of());
-        refused(old);
-        refused(early);
-        refused(fresh.replace("list-type=2", "list-type=2&prefix=x"));
-        refused(fresh.replace("GET /public?", "GET /well-behaved?"));
-        refused(fresh.replace("GET ", "DELETE "));
+        refused(port, old);
+        refused(port, early);
+        refused(port, fresh.replace("list-type=2", "list-type=2&prefix=x"));
+        refused(port, fresh.replace("GET /public?", "GET /well-behaved?"));
+        refused(port, fresh.replace("GET ", "DELETE "));
         String empty =
                 keys.head("PUT", "/public/replayed", "", Map.of("content-length", "5", "x-amz-content-sha256", EMPTY));
-        int status = exchange(empty + "other");
+        int status = exchange(port, empty + "other");
         if (status == 200) {
             throw new AssertionError("a body with another hash than was signed was accepted");
         }
         for (int i = 0; i < REPEATS && !deadline.hasPassed(); i++) {
-            exchange(fresh);
+            exchange(port, fresh);
             deadline.pause(PAUSE);
         }
     }
 
-    private void refused(String request) throws IOException {
-        int status = exchange(request);
+    private void refused(URI port, String request) throws IOException {
+        int status = exchange(port, request);
         if (status != FORBIDDEN && status != 503 && status != 0) {
             throw new AssertionError("answered with " + status + " instead of " + FORBIDDEN + ": " + request);
         }
     }
 
-    private int exchange(String request) throws IOException {
-        try (RawConnection connection = new RawConnection(target.s3())) {
+    private int exchange(URI port, String request) throws IOException {
+        try (RawConnection connection = new RawConnection(port)) {
             int status = connection.send(request).status(TIMEOUT);
             violations.check(status, request);
             return status;

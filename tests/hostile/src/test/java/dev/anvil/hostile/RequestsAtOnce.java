@@ -11,12 +11,15 @@ import java.util.List;
 final class RequestsAtOnce {
     private RequestsAtOnce() {}
 
-    static void send(URI server, List<String> requests, int times, Duration timeout, Violations violations)
+    static void send(List<URI> ports, List<String> requests, int times, Duration timeout, Violations violations)
             throws IOException {
         List<RawConnection> connections = new ArrayList<>();
         try {
             for (int i = 0; i < times; i++) {
-                connections.add(new RawConnection(server).send(requests.get(i % requests.size())));
+                int request = i % requests.size();
+                // Each repetition of a request goes to the next port.
+                URI port = ports.get((request + i / requests.size()) % ports.size());
+                connections.add(new RawConnection(port).send(requests.get(request)));
             }
             Deadline end = Deadline.after(timeout);
             for (int i = 0; i < times && !end.hasPassed(); i++) {

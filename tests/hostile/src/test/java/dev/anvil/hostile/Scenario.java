@@ -31,6 +31,7 @@ enum Scenario {
             "s3 UntagResource",
             "s3 AbortMultipartUpload",
             "s3 Preflight"),
+    CORRUPT_TLS_RECORDS(ANONYMOUS, "nothing: the connection is closed", (target, _) -> new CorruptTlsRecords(target)),
     GOSSIP_DATAGRAMS(
             ANONYMOUS, "state of QUIC connections", (target, _) -> new GossipDatagrams(target), "port QUIC_BIND_ADDR"),
 
@@ -69,8 +70,8 @@ enum Scenario {
             ANONYMOUS,
             "processors and connections for requests that are sent ahead, and whose responses are not read",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3()),
-                    Many.CONNECTIONS,
+                    target.s3Ports(),
+                    2 * Many.CONNECTIONS,
                     _ -> target.head("GET /ready").repeat(4_000),
                     ""),
             "http HealthCheckHandler"),
@@ -95,7 +96,7 @@ enum Scenario {
             ANONYMOUS,
             "forms whose policy has not arrived yet",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3()),
+                    target.s3Ports(),
                     Many.REQUESTS,
                     _ -> target.head(
                                     "POST /public",
@@ -114,7 +115,7 @@ enum Scenario {
             SIGNED_IN,
             "buffers of uploads",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3()),
+                    target.s3Ports(),
                     Many.REQUESTS_OF_ONE_USER,
                     _ -> target.credentials().head("PUT", "/public/slow", "", Map.of("content-length", "1000000")),
                     "a"),
@@ -124,7 +125,7 @@ enum Scenario {
             SIGNED_IN,
             "buffers of copies",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3()),
+                    target.s3Ports(),
                     Many.REQUESTS_OF_ONE_USER,
                     random -> target.credentials()
                             .head(
@@ -166,7 +167,7 @@ enum Scenario {
             ANONYMOUS,
             "forms for IAM and STS, and documents for MinIO's administration API",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3()), Many.REQUESTS, random -> FormsOfApis.beginning(target, random), "a"),
+                    target.s3Ports(), Many.REQUESTS, random -> FormsOfApis.beginning(target, random), "a"),
             "query *",
             "http AwsQueryRequestProcessor",
             "http MinioAdminRequestProcessor"),
@@ -175,15 +176,15 @@ enum Scenario {
     UNREAD_ANSWERS(
             ANONYMOUS,
             "data of downloads that the client does not read",
-            (target, _) -> new HeldConnections(
-                    List.of(target.s3(), target.api()), Many.REQUESTS, _ -> target.head("GET /public/large"), ""),
+            (target, _) ->
+                    new HeldConnections(target.s3Ports(), Many.REQUESTS, _ -> target.head("GET /public/large"), ""),
             "s3 GetObject"),
     UNREAD_STREAMS(ANONYMOUS, "the same over HTTP/2", (target, _) -> new UnreadStreams(target), "s3 GetObject"),
     UNREAD_WEBSITES(
             ANONYMOUS,
             "error pages of websites that the client does not read",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3(), target.api()),
+                    target.s3Ports(),
                     Many.REQUESTS,
                     random -> "GET /" + random.nextInt() + " HTTP/1.1\r\nHost: " + Target.PUBLIC_BUCKET
                             + ".s3-website.localhost\r\n\r\n",
@@ -223,7 +224,7 @@ enum Scenario {
             ANONYMOUS,
             "sign-ins that wait for an identity provider or directory",
             (target, _) -> new HeldConnections(
-                    List.of(target.s3()), Many.REQUESTS, random -> FormsOfApis.signIn(target, random), ""),
+                    target.s3Ports(), Many.REQUESTS, random -> FormsOfApis.signIn(target, random), ""),
             "query StsApi"),
     SLOW_EVENT_TARGETS(
             SIGNED_IN,

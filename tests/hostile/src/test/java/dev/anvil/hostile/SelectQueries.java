@@ -55,7 +55,7 @@ final class SelectQueries implements Attack {
                                 "select&select-type=2",
                                 Map.of("content-length", Integer.toString(query.length())))
                 + query;
-        RequestsAtOnce.send(target.s3(), List.of(request), AT_ONCE, TIMEOUT, violations);
+        RequestsAtOnce.send(target.s3Ports(), List.of(request), AT_ONCE, TIMEOUT, violations);
     }
 
     private static byte[] bomb() throws IOException {

@@ -33,6 +33,15 @@ record SigV4(URI endpoint, String keyId, String secret, String region) {
      * Returns a request line and signed headers, with the empty line that ends them. Path and query must be encoded.
      */
     String head(String method, String path, String query, Map<String, String> headers, Instant time) {
+        return method + " " + path + (query.isEmpty() ? "" : "?" + query) + " HTTP/1.1\r\n"
+                + sign(method, path, query, headers, time).entrySet().stream()
+                        .map(header -> header.getKey() + ": " + header.getValue() + "\r\n")
+                        .collect(Collectors.joining())
+                + "\r\n";
+    }
+
+    /** Returns the given headers and those of the signature. */
+    Map<String, String> sign(String method, String path, String query, Map<String, String> headers, Instant time) {
         String timestamp = TIME.format(time);
         TreeMap<String, String> signed = new TreeMap<>(headers);
         signed.put("host", endpoint.getAuthority());
@@ -66,11 +75,7 @@ record SigV4(URI endpoint, String keyId, String secret, String region) {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK lacks SHA-256", e);
         }
-        return method + " " + path + (query.isEmpty() ? "" : "?" + query) + " HTTP/1.1\r\n"
-                + signed.entrySet().stream()
-                        .map(header -> header.getKey() + ": " + header.getValue() + "\r\n")
-                        .collect(Collectors.joining())
-                + "\r\n";
+        return signed;
     }
 
     private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {

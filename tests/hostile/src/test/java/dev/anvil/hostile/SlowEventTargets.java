@@ -30,6 +30,6 @@ final class SlowEventTargets implements Attack {
             String path = "/" + Target.REPLICATED_BUCKET + "/" + "k".repeat(900) + random.nextInt();
             requests.add(target.credentials().head("PUT", path, "", Map.of("content-length", "1")) + "x");
         }
-        RequestsAtOnce.send(target.s3(), requests, AT_ONCE, TIMEOUT, violations);
+        RequestsAtOnce.send(target.s3Ports(), requests, AT_ONCE, TIMEOUT, violations);
     }
 }

@@ -1,6 +1,12 @@
 package dev.anvil.hostile;
 
+import dev.anvil.client.CaFile;
 import dev.anvil.client.GatewayConnection;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;
 import java.util.List;
 
@@ -34,8 +40,42 @@ record Target(
         return List.of(s3, api, management, console);
     }
 
+    /** Returns both ports that serve S3. An attack on S3 uses them at the same time. */
+    List<URI> s3Ports() {
+        return List.of(s3, api);
+    }
+
+    /** Returns the S3 port for even numbers, and the shared port for odd ones. */
+    URI s3Port(int number) {
+        return number % 2 == 0 ? s3 : api;
+    }
+
     GatewayConnection connect() {
-        return new GatewayConnection(api.getHost(), api.getPort(), false, credentials.keyId(), credentials.secret());
+        String id = credentials.keyId();
+        return usesTls(api)
+                ? new GatewayConnection(
+                        api.getHost(),
+                        api.getPort(),
+                        new CaFile(SuiteCertificate.CERTIFICATE),
+                        id,
+                        credentials.secret())
+                : new GatewayConnection(api.getHost(), api.getPort(), false, id, credentials.secret());
+    }
+
+    /** Opens a gRPC channel without credentials. */
+    static ManagedChannel channel(URI port) {
+        ChannelCredentials transport = usesTls(port)
+                ? TlsChannelCredentials.newBuilder()
+                        .keyManager(SuiteCertificate.MANAGERS.getKeyManagers())
+                        .trustManager(SuiteCertificate.MANAGERS.getTrustManagers())
+                        .build()
+                : InsecureChannelCredentials.create();
+        return NettyChannelBuilder.forAddress(port.getHost(), port.getPort(), transport)
+                .build();
+    }
+
+    static boolean usesTls(URI port) {
+        return port.getScheme().equals("https");
     }
 
     /** Returns an access token of the user for the gRPC API. */

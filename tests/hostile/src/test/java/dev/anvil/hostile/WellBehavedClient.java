@@ -1,6 +1,7 @@
 package dev.anvil.hostile;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,63 +16,66 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Uploads and downloads small and medium objects with the default retries of an SDK, and records failures and
- * durations.
+ * durations. It uses every port of S3 with a thread of its own, and compares the bytes, because its uploads have no
+ * checksum.
  */
 final class WellBehavedClient implements AutoCloseable {
     static final String BUCKET = "well-behaved";
 
-    private static final int THREADS = 2;
     private static final int KEYS = 16;
     private static final int SMALL = 3_000;
     private static final int MEDIUM = 1_500_000;
     private static final Duration PAUSE = Duration.ofMillis(40);
 
-    private final S3Client s3;
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    WellBehavedClient(S3Client s3, long seed) {
-        this.s3 = s3;
-        for (int i = 0; i < THREADS; i++) {
+    WellBehavedClient(AttackedSuite suite, long seed) {
+        List<URI> ports = suite.portsOfClients();
+        for (int i = 0; i < ports.size(); i++) {
             int number = i;
-            threads.add(Thread.ofPlatform()
-                    .name("well-behaved-" + i)
-                    .start(() -> work(number, new SplittableRandom(seed + number))));
+            URI port = ports.get(i);
+            S3Client s3 = suite.wellBehavedClient(port);
+            threads.add(Thread.ofPlatform().name("well-behaved-" + i).start(() -> {
+                try (s3) {
+                    work(s3, port.getScheme() + "-" + port.getPort(), new SplittableRandom(seed + number));
+                }
+            }));
         }
     }
 
     /** Also reads a public object without a signature and without retries, as a browser does. */
     void alsoVisit(Target target) {
         threads.add(Thread.ofPlatform().name("visitor").start(() -> {
-            while (running.get()) {
-                timed("visit", () -> visit(target));
+            for (int i = 0; running.get(); i++) {
+                URI port = target.s3Port(i);
+                timed("visit", () -> visit(target, port));
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }));
     }
 
-    private void visit(Target target) {
-        try (RawConnection connection = new RawConnection(target.s3())) {
+    private void visit(Target target, URI port) {
+        try (RawConnection connection = new RawConnection(port)) {
             int status = connection
                     .send(target.head("GET /" + Target.PUBLIC_BUCKET + "/" + Target.SMALL_OBJECT))
                     .status(Duration.ofMinutes(1));
             if (status != 200) {
-                failures.add("a visitor got the status " + status);
+                failures.add("a visitor of " + port + " got the status " + status);
             }
         } catch (IOException e) {
-            failures.add("a visit failed: " + e);
+            failures.add("a visit of " + port + " failed: " + e);
         }
     }
 
-    private void work(int number, SplittableRandom random) {
+    private void work(S3Client s3, String folder, SplittableRandom random) {
         while (running.get()) {
-            String key = "client-" + number + "/" + random.nextInt(KEYS);
+            String key = folder + "/" + random.nextInt(KEYS);
             byte[] bytes = new byte[random.nextInt(4) == 0 ? MEDIUM : SMALL];
             random.nextBytes(bytes);
-            // One thread uses a persistent connection, the other one a new connection for every request.
-            String connection = number == 0 ? "keep-alive" : "close";
+            String connection = random.nextBoolean() ? "keep-alive" : "close";
             timed(
                     "put " + key,
                     () -> s3.putObject(

@@ -46,7 +46,11 @@ public enum Level {
             "-Danvil.test.jvm="),
     BROKERS("notifications to Kafka, NATS and RabbitMQ"),
     UPGRADES("rolling restarts, and an upgrade from an earlier version"),
-    ATTACKS("the fuzzer, and long attacks", "-Danvil.fuzz.seconds=480", "-Danvil.hostile.seconds=300"),
+    ATTACKS(
+            "the fuzzer, and long attacks",
+            "-Danvil.fuzz.seconds=480",
+            "-Danvil.hostile.seconds=300",
+            "-Danvil.hostile.transports=PLAIN,TLS"),
     CROWDS("thousands of idle, slow and simultaneous clients", "-Danvil.test.jvm="),
     LATENCY("the response times of tests that check only their answers before a merge"),
     APPLICATIONS("all real programs", "-Danvil.applications=all"),
