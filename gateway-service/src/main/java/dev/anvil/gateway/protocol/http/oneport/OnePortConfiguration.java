@@ -1,6 +1,5 @@
 package dev.anvil.gateway.protocol.http.oneport;
 
-import dev.anvil.gateway.protocol.http.ClientAddressResolver;
 import dev.anvil.gateway.protocol.http.ClientConnectionSettings;
 import dev.anvil.gateway.protocol.http.ListenAddresses;
 import dev.anvil.gateway.protocol.http.LoopbackConnector;
@@ -79,7 +78,6 @@ class OnePortConfiguration {
     NettyGrpcServerFactory grpcServerFactory(
             ListenAddresses addresses,
             LoopbackConnector tomcat,
-            ClientAddressResolver clients,
             ClientConnectionSettings connectionSettings,
             GrpcCallSizeLimits sizes,
             OnePortMemoryLimits memory,
@@ -110,7 +108,7 @@ class OnePortConfiguration {
                 addresses.api(),
                 allCustomizers,
                 new OnePortNegotiator(
-                        new TomcatConnectionFactory(tomcat::address, clients, memory.unsentRequests()),
+                        new TomcatConnectionFactory(tomcat::address, memory.unsentRequests()),
                         Optional.ofNullable(nodePort.getIfAvailable()),
                         OnePortTls.of(bundles, localPlaintext.getIfAvailable() != null),
                         connectionSettings,
