@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.protocol.http;
 
 import java.io.IOException;
