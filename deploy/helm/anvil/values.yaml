@@ -83,7 +83,7 @@ backup:
 
 postgresql:
   # bundled: one PostgreSQL pod for evaluation. cloudnativepg: two clusters of the CloudNativePG operator. external:
-  # your databases.
+  # your databases. To change it later, see "Changing the database" in docs/operations/kubernetes.md.
   mode: bundled
   bundled:
     image: postgres:18

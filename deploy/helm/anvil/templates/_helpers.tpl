@@ -20,6 +20,12 @@ app.kubernetes.io/managed-by: {{ .root.Release.Service }}
 helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- end -}}
 
+{{/* The annotations of everything that holds data or is needed to open it. Neither Helm nor Argo CD then deletes it. */}}
+{{- define "anvil.keep" -}}
+helm.sh/resource-policy: keep
+argocd.argoproj.io/sync-options: Prune=false,Delete=false
+{{- end -}}
+
 {{- define "anvil.image" -}}
 {{- with .root.Values.image -}}
 {{- if not .registry }}

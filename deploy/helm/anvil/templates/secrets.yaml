@@ -13,9 +13,8 @@ kind: Secret
 metadata:
   name: {{ $full }}-secrets
   labels: {{- include "anvil.labels" (dict "root" . "component" "secrets") | nindent 4 }}
-  annotations:
-    # The client secrets in the global database cannot be decrypted without the encryption key.
-    helm.sh/resource-policy: keep
+  # The client secrets in the global database cannot be decrypted without the encryption key.
+  annotations: {{- include "anvil.keep" . | nindent 4 }}
 type: Opaque
 # Rendering without access to the cluster generates new random values each time. An immutable Secret refuses them.
 immutable: true
@@ -34,6 +33,7 @@ kind: Secret
 metadata:
   name: {{ $full }}-databases
   labels: {{- include "anvil.labels" (dict "root" . "component" "secrets") | nindent 4 }}
+  annotations: {{- include "anvil.keep" . | nindent 4 }}
 type: Opaque
 data:
   global-url: {{ required "postgresql.external.globalUrl: give the URL of the global database, or postgresql.external.existingSecret" $pg.external.globalUrl | b64enc }}

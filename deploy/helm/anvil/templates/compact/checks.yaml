@@ -1,10 +1,3 @@
-{{- $full := include "anvil.fullname" . }}
-{{- $ofOtherMode := ternary (printf "%s-membership" $full) $full .Values.compact.enabled }}
-{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
-{{- if eq .metadata.name $ofOtherMode }}
-{{- fail "compact.enabled cannot be changed, because the store would start empty: install a second release, and copy the buckets (docs/operations/kubernetes.md)" }}
-{{- end }}
-{{- end }}
 {{- if .Values.compact.enabled }}
 {{- range $name, $isSet := dict
     "adminGateway.enabled" .Values.adminGateway.enabled

@@ -132,6 +132,7 @@ spec:
     {{- range $name, $claim := $claims }}
     - metadata:
         name: {{ $name }}
+        annotations: {{- include "anvil.keep" $ | nindent 10 }}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $claim.className }}

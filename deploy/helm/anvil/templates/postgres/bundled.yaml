@@ -8,8 +8,7 @@ kind: Secret
 metadata:
   name: {{ $name }}
   labels: {{- include "anvil.labels" $c | nindent 4 }}
-  annotations:
-    helm.sh/resource-policy: keep
+  annotations: {{- include "anvil.keep" . | nindent 4 }}
 type: Opaque
 # Rendering without access to the cluster generates new random values each time. An immutable Secret refuses them.
 immutable: true
@@ -109,6 +108,7 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: data
+        annotations: {{- include "anvil.keep" . | nindent 10 }}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $v.storage.className }}

@@ -9,6 +9,8 @@ kind: Cluster
 metadata:
   name: {{ include "anvil.fullname" $ }}-{{ $database }}
   labels: {{- include "anvil.labels" (dict "root" $ "component" "postgres") | nindent 4 }}
+  # The operator deletes the volumes of a cluster together with it.
+  annotations: {{- include "anvil.keep" $ | nindent 4 }}
 spec:
   instances: {{ $v.instances }}
   {{- with $v.imageName }}

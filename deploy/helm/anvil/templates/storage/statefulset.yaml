@@ -119,6 +119,7 @@ spec:
     {{- range $i := until (int $v.drives.count) }}
     - metadata:
         name: drive-{{ add1 $i }}
+        annotations: {{- include "anvil.keep" $ | nindent 10 }}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $v.drives.className }}

@@ -406,6 +406,7 @@ metadata:
     helm.sh/chart: anvil-0.1.0
   annotations:
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 type: Opaque
 # Rendering without access to the cluster generates new random values each time. An immutable Secret refuses them.
 immutable: true
@@ -424,9 +425,10 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
+  # The client secrets in the global database cannot be decrypted without the encryption key.
   annotations:
-    # The client secrets in the global database cannot be decrypted without the encryption key.
     helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 type: Opaque
 # Rendering without access to the cluster generates new random values each time. An immutable Secret refuses them.
 immutable: true
@@ -457,6 +459,28 @@ data:
     alter user postgres password null;
     create database anvil_global owner anvil encoding 'UTF8' template template0;
     create database anvil_regional owner anvil encoding 'UTF8' template template0;
+---
+# Source: anvil/templates/postgres/location.yaml
+# Records where the catalogue is, also after an uninstallation. Argo CD cannot look it up while it renders the chart, but
+# its first wave fails to change an immutable ConfigMap, and it then applies nothing else.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: anvil-catalogue
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: catalogue
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/sync-wave: "-1"
+immutable: true
+data:
+  location: postgresql.mode=bundled
 ---
 # Source: anvil/templates/gateway/services.yaml
 apiVersion: v1
@@ -1285,6 +1309,9 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: data
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
@@ -1425,6 +1452,9 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: drive-1
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:

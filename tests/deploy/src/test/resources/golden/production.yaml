@@ -527,6 +527,28 @@ immutable: true
 data:
   password: c2VjcmV0
 ---
+# Source: anvil/templates/postgres/location.yaml
+# Records where the catalogue is, also after an uninstallation. Argo CD cannot look it up while it renders the chart, but
+# its first wave fails to change an immutable ConfigMap, and it then applies nothing else.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: anvil-catalogue
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: catalogue
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/sync-wave: "-1"
+immutable: true
+data:
+  location: postgresql.mode=cloudnativepg
+---
 # Source: anvil/templates/console/console.yaml
 apiVersion: v1
 kind: Service
@@ -2101,6 +2123,9 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: drive-1
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         storageClassName: local
@@ -2108,6 +2133,9 @@ spec:
           requests: { storage: 1Ti }
     - metadata:
         name: drive-2
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         storageClassName: local
@@ -2115,6 +2143,9 @@ spec:
           requests: { storage: 1Ti }
     - metadata:
         name: drive-3
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         storageClassName: local
@@ -2122,6 +2153,9 @@ spec:
           requests: { storage: 1Ti }
     - metadata:
         name: drive-4
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         storageClassName: local
@@ -2211,6 +2245,10 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
+  # The operator deletes the volumes of a cluster together with it.
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   instances: 3
   postgresql:
@@ -2241,6 +2279,10 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
+  # The operator deletes the volumes of a cluster together with it.
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   instances: 3
   postgresql:

@@ -361,9 +361,34 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 type: Opaque
 data:
   global-url: cG9zdGdyZXM6Ly9hbnZpbDpzZWNyZXRAZ2xvYmFsLmV4YW1wbGUuY29tOjU0MzIvYW52aWxfZ2xvYmFs
+---
+# Source: anvil/templates/postgres/location.yaml
+# Records where the catalogue is, also after an uninstallation. Argo CD cannot look it up while it renders the chart, but
+# its first wave fails to change an immutable ConfigMap, and it then applies nothing else.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: anvil-catalogue
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: catalogue
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/sync-wave: "-1"
+immutable: true
+data:
+  location: postgresql.mode=cloudnativepg,postgresql.cloudnativepg.global=false
 ---
 # Source: anvil/templates/gateway/services.yaml
 apiVersion: v1
@@ -1274,6 +1299,9 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: drive-1
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
@@ -1291,6 +1319,10 @@ metadata:
     app.kubernetes.io/version: "0.1.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
+  # The operator deletes the volumes of a cluster together with it.
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   instances: 3
   postgresql:

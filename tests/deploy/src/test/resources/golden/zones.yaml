@@ -349,6 +349,28 @@ metadata:
     helm.sh/chart: anvil-0.1.0
 automountServiceAccountToken: false
 ---
+# Source: anvil/templates/postgres/location.yaml
+# Records where the catalogue is, also after an uninstallation. Argo CD cannot look it up while it renders the chart, but
+# its first wave fails to change an immutable ConfigMap, and it then applies nothing else.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: anvil-catalogue
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: catalogue
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    argocd.argoproj.io/sync-wave: "-1"
+immutable: true
+data:
+  location: postgresql.mode=external
+---
 # Source: anvil/templates/gateway/services.yaml
 apiVersion: v1
 kind: Service
@@ -1267,12 +1289,18 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: drive-1
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: { storage: 500Gi }
     - metadata:
         name: drive-2
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
@@ -1428,12 +1456,18 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: drive-1
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: { storage: 500Gi }
     - metadata:
         name: drive-2
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
@@ -1589,12 +1623,18 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: drive-1
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: { storage: 500Gi }
     - metadata:
         name: drive-2
+        annotations:
+          helm.sh/resource-policy: keep
+          argocd.argoproj.io/sync-options: Prune=false,Delete=false
       spec:
         accessModes: [ReadWriteOnce]
         resources:

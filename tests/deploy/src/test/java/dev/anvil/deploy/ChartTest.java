@@ -56,6 +56,9 @@ class ChartTest {
 
     private static final String COMPONENT = "app.kubernetes.io/component";
 
+    private static final String GLOBAL_URL = "postgresql.external.globalUrl=postgres://db/global";
+    private static final String REGIONAL_URL = "postgresql.external.regionalUrl=postgres://db/regional";
+
     private static FakeKubernetes cluster;
 
     @BeforeAll
@@ -333,6 +336,48 @@ class ChartTest {
         assertThat(Chart.renderWith("storage.replicas=9")).contains("replicas: 9");
         assertThat(Chart.renderWith("storage.replicas=6", "storage.allowScaleDown=true"))
                 .contains("replicas: 6");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "postgresql.mode=bundled",
+                "postgresql.mode=cloudnativepg",
+                "postgresql.mode=external",
+                "compact.enabled=true"
+            })
+    void neitherHelmNorArgoDeletesData(String layout) {
+        List<HasMetadata> objects = Chart.objects(Chart.renderWith(layout, GLOBAL_URL, REGIONAL_URL));
+        Stream<HasMetadata> claims = objects.stream()
+                .filter(object -> !object.getMetadata().getName().equals("anvil-membership"))
+                .flatMap(object -> object instanceof StatefulSet set
+                        ? set.getSpec().getVolumeClaimTemplates().stream()
+                        : Stream.empty());
+        Stream<HasMetadata> others =
+                objects.stream().filter(object -> Set.of("Cluster", "Secret").contains(object.getKind()));
+
+        assertThat(Stream.concat(claims, others))
+                .hasSizeGreaterThanOrEqualTo(3)
+                .allSatisfy(object -> assertThat(object.getMetadata().getAnnotations())
+                        .as(object.getMetadata().getName())
+                        .containsEntry("helm.sh/resource-policy", "keep")
+                        .containsEntry("argocd.argoproj.io/sync-options", "Prune=false,Delete=false"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "postgresql.mode=bundled, postgresql.mode=cloudnativepg, Changing the database",
+        "postgresql.mode=cloudnativepg, postgresql.mode=external, Changing the database",
+        "postgresql.mode=bundled, compact.enabled=true, compact.enabled cannot be changed",
+        "compact.enabled=true, compact.enabled=false, compact.enabled cannot be changed"
+    })
+    void refusesValuesThatStartAnEmptyCatalogue(String before, String after, String advice) {
+        List<HasMetadata> installed = Chart.objects(Chart.renderWith(before));
+        cluster.has("s3", named(installed, ConfigMap.class, "anvil-catalogue"));
+
+        assertThat(Chart.renderWith(before)).isNotEmpty();
+        assertThatThrownBy(() -> Chart.renderWith(after, GLOBAL_URL, REGIONAL_URL))
+                .hasMessageContaining(advice);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.anvil.deploy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,7 +21,7 @@ final class FakeKubernetes implements AutoCloseable {
             "/apis/apps/v1",
             resources("apps/v1", Map.of("statefulsets", "StatefulSet", "deployments", "Deployment")),
             "/api/v1",
-            resources("v1", Map.of("secrets", "Secret")));
+            resources("v1", Map.of("secrets", "Secret", "configmaps", "ConfigMap")));
 
     private final Map<String, String> objects = new ConcurrentHashMap<>(DISCOVERY);
     private final HttpServer server;
@@ -86,6 +88,13 @@ final class FakeKubernetes implements AutoCloseable {
                 {"kind":"Secret","apiVersion":"v1","metadata":{"name":"%s","namespace":"%s"},"data":{"%s":"%s"}}
                 """.formatted(
                         name, namespace, key, base64));
+    }
+
+    void has(String namespace, ConfigMap map) {
+        objects.put(
+                "/api/v1/namespaces/%s/configmaps/%s"
+                        .formatted(namespace, map.getMetadata().getName()),
+                Serialization.asJson(map));
     }
 
     void isEmpty() {

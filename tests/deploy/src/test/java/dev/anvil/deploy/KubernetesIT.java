@@ -2,6 +2,7 @@ package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.ReleaseHistory;
@@ -34,6 +35,22 @@ class KubernetesIT {
     private static final String RELEASE = "anvil";
     private static final String REGISTRY = "registry.example.com";
     private static final Path GOLDEN = Path.of("src/test/resources/golden/defaults.yaml");
+
+    /** Stands in for the definition that the operator CloudNativePG installs. */
+    private static final String CLUSTER_DEFINITION = """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: clusters.postgresql.cnpg.io}
+            spec:
+              group: postgresql.cnpg.io
+              scope: Namespaced
+              names: {kind: Cluster, plural: clusters}
+              versions:
+                - name: v1
+                  served: true
+                  storage: true
+                  schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+            """;
 
     @TempDir
     static Path folder;
@@ -124,6 +141,46 @@ class KubernetesIT {
         assertThat(secrets()).isEqualTo(firstSecrets);
         install();
         assertThat(secrets()).isEqualTo(firstSecrets);
+    }
+
+    @Test
+    @Order(6)
+    void modeChangesOnlyWithoutItsRecordAndTheDatabasesOutliveTheRelease() throws IOException {
+        client().resource(CLUSTER_DEFINITION).create();
+        await().ignoreExceptions().until(() -> databaseClusters().isEmpty());
+        UpgradeCommand change = upgrade().set("postgresql.mode", "cloudnativepg");
+        assertThatThrownBy(change::call).hasMessageContaining("Changing the database");
+
+        client().configMaps().inNamespace(NAMESPACE).withName("anvil-catalogue").delete();
+        change.call();
+        List<String> clusters = databaseClusters();
+        assertThat(clusters).hasSize(2);
+        assertThat(client().secrets()
+                        .inNamespace(NAMESPACE)
+                        .withName("anvil-postgres")
+                        .get())
+                .isNotNull();
+
+        Helm.uninstall(RELEASE)
+                .withNamespace(NAMESPACE)
+                .withKubeConfig(server.kubeconfig())
+                .call();
+        assertThatThrownBy(KubernetesIT::install).hasMessageContaining("created with postgresql.mode=cloudnativepg");
+        change.install().call();
+        assertThat(databaseClusters()).isEqualTo(clusters);
+        assertThat(secrets()).isEqualTo(firstSecrets);
+    }
+
+    /** Returns their unique ids, which a cluster that is created again does not keep. */
+    private static List<String> databaseClusters() {
+        return client()
+                .genericKubernetesResources("postgresql.cnpg.io/v1", "Cluster")
+                .inNamespace(NAMESPACE)
+                .list()
+                .getItems()
+                .stream()
+                .map(cluster -> cluster.getMetadata().getUid())
+                .toList();
     }
 
     private static void install() throws IOException {
