@@ -3,6 +3,7 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.cli.local.TrainingRun;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
 import dev.anvil.testkit.Level;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,9 +48,9 @@ class AotCacheScriptTest {
     @Test
     void runEndsWithTheInstanceAndIsNotCountedAsFailed() throws IOException {
         // The shell that watches the instance also gets the signals for its process group.
-        script("sleep", "if [ \"$1\" = 1 ]; then kill -INT $PPID $$; kill $PPID; fi; /bin/sleep 0.05");
+        script("sleep", "[ -e runs ] || exit 0; if [ \"$1\" = 1 ]; then kill -INT $PPID $$; fi; /bin/sleep 0.05");
         script("training-run", "trap '' TERM; touch runs; while [ -e runs ]; do sleep; done");
-        script("instance", "while [ -e instance ]; do ./sleep; done");
+        script("instance", "while [ -e instance ]; do /bin/sleep 0.05; done");
         Tool tool = new Tool(folder, Map.of());
         ChildProcess instance = tool.start(
                 List.of("sh", "./instance", folder.resolve("standalone.jar").toString()));
@@ -59,6 +61,27 @@ class AotCacheScriptTest {
 
         assertThat(instance.exitCode()).isZero();
         tool.run("flock", "--wait", "60", "caches/aot.lock", "true").succeeded();
+        assertThat(folder.resolve("caches")).isDirectoryNotContaining("glob:**/aot-*");
+    }
+
+    @Test
+    void cancelledRunLeavesNoProcess() throws IOException, InterruptedException {
+        script("sleep", "[ ! -e runs ] || /bin/sleep 0.05");
+        // Like a PostgreSQL that is starting: outside the process group, and without a pid file.
+        script("server", "cd caches/aot-new/data/postgres/data; touch \"${0%/*}/runs\"; exec /bin/sleep 600");
+        script("training-run", "mkdir -p \"$2/postgres/data\"; setsid \"$PWD/server\" & wait");
+        script("instance", "while [ -e instance ]; do /bin/sleep 0.05; done");
+        Tool tool = new Tool(folder, Map.of());
+        try (ChildProcess instance = tool.start(
+                List.of("sh", "./instance", folder.resolve("standalone.jar").toString()))) {
+            assertThat(start("true", "up --ephemeral").exitCode()).isZero();
+            await().until(() -> Files.exists(folder.resolve("runs")));
+
+            TrainingRun.of(instance.process().toHandle()).orElseThrow().cancel(Duration.ofMinutes(1));
+        }
+
+        // Every process of the run has inherited the lock.
+        tool.run("flock", "--nonblock", "caches/aot.lock", "true").succeeded();
         assertThat(folder.resolve("caches")).isDirectoryNotContaining("glob:**/aot-*");
     }
 

@@ -12,9 +12,11 @@ import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -62,9 +64,8 @@ public final class DownCommand implements Callable<Integer> {
             return 0;
         }
         Instant stoppedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        found.forEach(ProcessHandle::destroy);
+        stop(found);
         for (ProcessHandle process : found) {
-            awaitEnd(process);
             System.out.println(
                     (pid.isPresent() ? "stopped" : "stopped the PostgreSQL process of an anvil that was killed")
                             + " (process " + process.pid() + ")");
@@ -80,12 +81,23 @@ public final class DownCommand implements Callable<Integer> {
             // The open files of another user's instance are hidden.
             DataFolderOwner.require(folder);
         }
-        found.forEach(ProcessHandle::destroy);
-        for (ProcessHandle process : found) {
-            awaitEnd(process);
-        }
+        stop(found);
         System.out.println((found.isEmpty() ? "no running instance" : "stopped") + "; the disk of " + folder
                 + " has failed or is read-only: see docs/operations/disks.md");
+    }
+
+    /** Also ends the training run, which would keep a second instance running and the disk busy. */
+    private void stop(List<ProcessHandle> processes) throws InterruptedException, ExecutionException {
+        Optional<TrainingRun> training = processes.stream()
+                .flatMap(process -> TrainingRun.of(process).stream())
+                .findFirst();
+        processes.forEach(ProcessHandle::destroy);
+        for (ProcessHandle process : processes) {
+            awaitEnd(process);
+        }
+        if (training.isPresent()) {
+            training.get().cancel(Duration.ofSeconds(timeoutSeconds));
+        }
     }
 
     private static void mentionEphemeralStores() throws IOException {
