@@ -3,7 +3,6 @@ package dev.anvil.standalone.server;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
-import dev.anvil.model.DriveList;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.drive.DriveCandidate;
@@ -15,38 +14,53 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The folders of the drives, at which disks may be mounted. */
 public final class DriveFolders {
+    /** Suffices for a disk to spin up. */
+    private static final Duration DISK_TIMEOUT = Duration.ofSeconds(30);
+
     private final DataFolder folder;
     private final List<Path> drives;
+    private final Duration timeout;
 
     public DriveFolders(DataFolder folder, List<Path> drives) {
+        this(folder, drives, DISK_TIMEOUT);
+    }
+
+    DriveFolders(DataFolder folder, List<Path> drives, Duration timeout) {
         this.folder = folder;
         this.drives = drives;
+        this.timeout = timeout;
     }
 
     /**
      * Refuses to start if the disks are not mounted yet. New drives would be created below the mount points, and their
      * objects would disappear with the mount.
      */
-    void requireMounted() throws InterruptedException {
-        if (!Files.exists(folder.drivesUsed())) {
+    void requireMounted() {
+        requireMounted(DriveFolders::isEmpty);
+    }
+
+    void requireMounted(Predicate<Path> isEmpty) {
+        if (!Files.exists(folder.drivesUsed()) || findAny(isEmpty.negate()).isPresent()) {
             return;
-        }
-        // The first disk that answers is enough, because another one may hang.
-        BlockingQueue<Boolean> empty = new LinkedBlockingQueue<>(DriveList.MAX_DRIVES);
-        drives.forEach(drive -> Thread.ofPlatform().daemon().start(() -> empty.add(isEmpty(drive))));
-        for (Path _ : drives) {
-            if (!empty.take()) {
-                return;
-            }
         }
         // Not an invalid setting, after which systemd would not try again: the disks may be mounted in a moment.
         throw new CommandFailure(
@@ -54,24 +68,65 @@ public final class DriveFolders {
                         + " delete " + folder.drivesUsed() + " to start with new drives");
     }
 
+    /** Returns the first drive that is found to match, without waiting for the others. */
+    private Optional<Path> findAny(Predicate<Path> condition) {
+        return find(condition, 1).stream().findAny();
+    }
+
+    /** Examines each drive on a thread of its own, because a mount that hangs blocks its thread for good. */
+    private List<Path> find(Predicate<Path> condition, int limit) {
+        CompletionService<Boolean> checks =
+                new ExecutorCompletionService<>(Thread.ofPlatform().daemon()::start);
+        Map<Future<Boolean>, Path> pending = new LinkedHashMap<>();
+        drives.forEach(drive -> pending.put(checks.submit(() -> condition.test(drive)), drive));
+        long deadline = System.nanoTime() + timeout.toNanos();
+        List<Path> found = new ArrayList<>();
+        while (!pending.isEmpty() && found.size() < limit) {
+            Future<Boolean> check = next(checks, deadline);
+            if (check == null) {
+                throw new CommandFailure("there is no answer from " + list(pending.values()) + " after "
+                        + timeout.toSeconds() + " s, so Anvil cannot tell whether the drives are in use: check the disk"
+                        + " or its mount, and whether all other disks are mounted");
+            }
+            Path drive = pending.remove(check);
+            if (check.state() == Future.State.FAILED && check.exceptionNow() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            if (check.resultNow()) {
+                found.add(drive);
+            }
+        }
+        return found;
+    }
+
+    private static @Nullable Future<Boolean> next(CompletionService<Boolean> checks, long deadlineNanos) {
+        try {
+            return checks.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure("the check of the drives was interrupted", e);
+        }
+    }
+
+    private static String list(Collection<Path> paths) {
+        return paths.stream().map(Path::toString).collect(Collectors.joining(","));
+    }
+
     private boolean areInDataFolder() {
         return drives.stream().allMatch(drive -> drive.startsWith(folder.drives()));
     }
 
     private String place() {
-        return areInDataFolder()
-                ? folder.drives().toString()
-                : drives.stream().map(Path::toString).collect(Collectors.joining(","));
+        return areInDataFolder() ? folder.drives().toString() : list(drives);
     }
 
     /** A node that joins would otherwise take the identity of the one that has used these disks. */
     public void requireNew() {
-        for (Path drive : drives) {
-            if (new DriveCandidate(drive).drive().isPresent()) {
-                throw new CommandFailure(drive
-                        + " has a drive of another store or node: give empty disks, or bring that node back with `"
-                        + InvokedCommandName.asTyped() + " recover`");
-            }
+        Optional<Path> used = findAny(drive -> new DriveCandidate(drive).drive().isPresent());
+        if (used.isPresent()) {
+            throw new CommandFailure(used.get()
+                    + " has a drive of another store or node: give empty disks, or bring that node back with `"
+                    + InvokedCommandName.asTyped() + " recover`");
         }
     }
 
@@ -90,8 +145,7 @@ public final class DriveFolders {
 
     /** Refuses a new catalogue for drives that belong to one. The store would look empty, although its data exists. */
     void requireUnused() {
-        List<Path> used =
-                drives.stream().filter(DriveFolders::belongsToACatalogue).toList();
+        List<Path> used = find(DriveFolders::belongsToACatalogue, drives.size());
         if (!used.isEmpty()) {
             throw new CommandFailure("""
                     the catalogue in %s is missing, but %d of the drives in %s belong to it. \

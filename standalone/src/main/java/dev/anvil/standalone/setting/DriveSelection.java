@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
 import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
@@ -192,10 +193,12 @@ public final class DriveSelection {
     /** Leaves out the folders that cannot be read. The storage node reports the reason. */
     private static Map<Path, String> nodesIn(List<Path> folders) {
         Map<Path, String> nodes = new LinkedHashMap<>();
-        DriveCandidate.readAll(folders, _ -> {})
-                .forEach((path, read) -> read.exceptionally(_ -> Optional.empty())
-                        .join()
-                        .ifPresent(drive -> nodes.put(path, drive.node().toString())));
+        var reads = DriveCandidate.readAll(folders, _ -> {});
+        // The start reports a disk that hangs later.
+        reads.replaceAll((_, read) -> read.orTimeout(DriveCandidate.WAIT_FOR_OTHERS.toSeconds(), TimeUnit.SECONDS));
+        reads.forEach((path, read) -> read.exceptionally(_ -> Optional.empty())
+                .join()
+                .ifPresent(drive -> nodes.put(path, drive.node().toString())));
         return nodes;
     }
 }

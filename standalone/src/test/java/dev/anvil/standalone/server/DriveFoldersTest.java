@@ -8,9 +8,12 @@ import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class DriveFoldersTest {
@@ -33,6 +36,28 @@ class DriveFoldersTest {
 
         Files.createFile(folder.drives(2).getLast().resolve("superblock-1"));
         drives.requireMounted();
+    }
+
+    @Test
+    @Timeout(60)
+    void mountThatHangsIsNamedUnlessAnotherOneHasADrive() throws IOException {
+        DataFolder folder = new DataFolder(root);
+        List<Path> paths = folder.drives(3);
+        DriveFolders drives = new DriveFolders(folder, paths);
+        drives.create(notices::add);
+        drives.markAsUsed();
+        CompletableFuture<Boolean> hanging = new CompletableFuture<>();
+        try {
+            drives.requireMounted(
+                    drive -> drive.equals(paths.getFirst()) ? hanging.join() : drive.equals(paths.get(1)));
+
+            assertThatThrownBy(() -> new DriveFolders(folder, paths, Duration.ofMillis(200))
+                            .requireMounted(drive -> !drive.equals(paths.getFirst()) || hanging.join()))
+                    .isInstanceOf(CommandFailure.class)
+                    .hasMessageContaining("no answer from " + paths.getFirst());
+        } finally {
+            hanging.complete(true);
+        }
     }
 
     @Test

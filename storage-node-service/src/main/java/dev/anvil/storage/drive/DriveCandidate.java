@@ -23,9 +23,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A folder that an operator offers as a drive. Its checks write nothing, and throw {@link DriveRefused}. */
 public record DriveCandidate(Path folder) {
+    private static final Logger LOG = LoggerFactory.getLogger(DriveCandidate.class);
+
     /** What a new file system has, and what an interrupted creation of a drive leaves behind. */
     private static final Pattern HARMLESS =
             Pattern.compile("lost\\+found|\\.zfs|lock|probe|(superblock|spare|scrub)-\\d+");
@@ -36,7 +40,7 @@ public record DriveCandidate(Path folder) {
     private static final Path ROOT = Path.of("/");
 
     /** Suffices for a disk to spin up. */
-    private static final Duration WAIT_FOR_OTHERS = Duration.ofSeconds(20);
+    public static final Duration WAIT_FOR_OTHERS = Duration.ofSeconds(20);
 
     /** What is done in a folder before its superblock is read. */
     public interface Preparation {
@@ -52,6 +56,12 @@ public record DriveCandidate(Path folder) {
         Map<Path, CompletableFuture<Optional<Superblock>>> reads = new LinkedHashMap<>();
         folders.forEach(folder -> reads.put(folder, new CompletableFuture<>()));
         Executor later = CompletableFuture.delayedExecutor(WAIT_FOR_OTHERS.toSeconds(), TimeUnit.SECONDS);
+        // Until then there is no limit, because the silent disk may be the only one with the identity of the node.
+        later.execute(() -> reads.forEach((folder, read) -> {
+            if (!read.isDone()) {
+                LOG.warn("Waiting for a disk that does not answer; check it and its mount: {}", folder);
+            }
+        }));
         Runnable giveUp = () -> reads.values()
                 .forEach(read -> read.completeExceptionally(
                         new DriveRefused("the disk has not answered for " + WAIT_FOR_OTHERS.toSeconds() + " seconds")));
