@@ -166,7 +166,7 @@ final class InstanceStatusReader {
 
     /** A node whose requests only wait stays ready, so that a health check does not restart it during a failover. */
     private static String stateWithoutAnswer(List<Finding> findings, InstanceHealth health) {
-        boolean refuses = findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)
+        boolean refuses = findings.stream().anyMatch(Finding::isOutage)
                 || !health.services().getOrDefault("metadata", "up").equals("up");
         return refuses ? REFUSING + OUTAGE : READY;
     }

@@ -63,7 +63,7 @@ final class AdminHomeController {
         }
         AdminClient server = gateway.administration(session);
         List<Finding> findings = StoreHealth.findings(server);
-        if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)) {
+        if (findings.stream().anyMatch(Finding::isOutage)) {
             // Only that page can show the findings and the nodes without the catalogue.
             return "redirect:" + Finding.CLUSTER_PAGE;
         }

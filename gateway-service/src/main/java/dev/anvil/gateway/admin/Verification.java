@@ -70,7 +70,7 @@ final class Verification implements AutoCloseable {
                         .nodeOf(drive)
                         .filter(node -> node.state().mayAnswer())
                         .map(NodeView::address),
-                () -> stamps.get().orElseGet(stamps::refresh),
+                () -> stamps.get().orElseThrow(),
                 DRIVE_DEADLINE);
     }
 

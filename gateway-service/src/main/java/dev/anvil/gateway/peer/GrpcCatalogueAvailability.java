@@ -6,6 +6,9 @@ import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthBlockingStub;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -28,6 +31,7 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
     private final CatalogueHealthBlockingStub stub;
     private volatile @Nullable String problem = "no answer from metadata-service yet";
     private volatile boolean full;
+    private volatile boolean wrong;
 
     GrpcCatalogueAvailability(Channel channel) {
         this.stub = CatalogueHealthGrpc.newBlockingStub(channel);
@@ -36,6 +40,11 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
     @Override
     public Optional<String> problem() {
         return Optional.ofNullable(problem);
+    }
+
+    @Override
+    public boolean isWrong() {
+        return wrong;
     }
 
     @Override
@@ -56,6 +65,7 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
             CheckDatabasesResponse response = stub.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .checkDatabases(CheckDatabasesRequest.getDefaultInstance());
             full = response.getFull();
+            wrong = false;
             return response.getDatabasesList().stream()
                     .filter(database -> database.getNeeded() && !database.getAnswers())
                     .findFirst()
@@ -63,8 +73,13 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
                             ? "the " + database.getName() + " database is not reachable from metadata-service"
                             : database.getWhyNoPrimary());
         } catch (StatusRuntimeException e) {
+            ServiceFailure failure = GrpcStatusConverter.fromStatus(e);
+            wrong = failure.is(RefusalReason.WRONG_CATALOGUE);
             return Optional.of(
-                    "metadata-service is not reachable: " + e.getStatus().getCode());
+                    wrong
+                            ? failure.message()
+                            : "metadata-service is not reachable: "
+                                    + e.getStatus().getCode());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.peer;
 
+import dev.anvil.catalogue.ExpectedCatalogue;
+import dev.anvil.catalogue.peer.CatalogueHeader;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.catalogue.peer.StampCache;
@@ -8,6 +10,7 @@ import dev.anvil.gateway.backend.cluster.CatalogueMemberCount;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.database.PrimaryWait;
+import dev.anvil.runtime.membership.MembershipLink;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,20 +23,37 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(MetadataSettings.class)
 @Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class, InvalidationListeners.class})
 class PeerConfiguration {
+    @Bean
+    ExpectedCatalogue expectedCatalogue(MembershipLink membership) {
+        ExpectedCatalogue expected = new ExpectedCatalogue();
+        membership.onView(expected::noteView);
+        return expected;
+    }
+
     /** If the nodes elect the primary, a call must outlast the wait for a failover. */
     @Bean(destroyMethod = "shutdownNow")
     ManagedChannel metadataChannel(
-            ServiceChannelFactory channels, MetadataSettings settings, Optional<CatalogueMemberCount> members) {
+            ServiceChannelFactory channels,
+            MetadataSettings settings,
+            Optional<CatalogueMemberCount> members,
+            ExpectedCatalogue expected) {
         CatalogueMemberCount count = members.orElse(() -> 0);
         Duration usual = ServiceChannelFactory.DEFAULT_DEADLINE;
         Duration withFailover = usual.plus(PrimaryWait.MAX_WAIT);
         // A node without the role metadata does not know the members.
         boolean usesOtherNodes = settings.metadata().stream().anyMatch(channels::isAlias);
-        return channels.open(settings.metadata(), () -> usesOtherNodes || count.get() > 1 ? withFailover : usual);
+        return channels.open(
+                settings.metadata(),
+                () -> usesOtherNodes || count.get() > 1 ? withFailover : usual,
+                new CatalogueHeader(expected));
     }
 
+    /** The first write gives unused drives to a catalogue for good, so it must not use an outdated one. */
     @Bean
-    BackgroundTask catalogueStampRefresh(StampCache stamp) {
-        return BackgroundTask.every(Duration.ofMinutes(1), "catalogue-stamp", stamp::refresh);
+    BackgroundTask catalogueStampRefresh(StampCache stamps, ExpectedCatalogue expected) {
+        return new BackgroundTask("catalogue-stamp", () -> {
+            var _ = stamps.refresh();
+            return expected.ownsDrives() ? Duration.ofMinutes(1) : Duration.ofSeconds(1);
+        });
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.admin;
 
 import dev.anvil.admin.v1.SpaceDescription;
+import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.peer.StampCache;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
@@ -92,7 +93,7 @@ public final class MemoryAdministration {
                                 invitations),
                         services.verificationAdmin(new Verification(
                                 metadata,
-                                new StampCache(metadata, gateway.clock),
+                                new StampCache(metadata, new ExpectedCatalogue(), gateway.clock),
                                 () -> ClusterView.EMPTY,
                                 _ -> metadata)),
                         services.auditAdmin(),

@@ -9,6 +9,7 @@ import dev.anvil.admin.v1.VerifyBlobsRequest;
 import dev.anvil.admin.v1.VerifyBlobsResponse;
 import dev.anvil.admin.v1.VerifyDriveRequest;
 import dev.anvil.admin.v1.VerifyDriveResponse;
+import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.BlobProtoConverter;
@@ -89,7 +90,7 @@ class VerificationTest {
                 false);
         verification = new Verification(
                 channel,
-                new StampCache(channel, () -> Instant.EPOCH),
+                new StampCache(channel, new ExpectedCatalogue(), () -> Instant.EPOCH),
                 () -> ClusterView.of(1, false, List.of(node)),
                 _ -> channel);
         answer(

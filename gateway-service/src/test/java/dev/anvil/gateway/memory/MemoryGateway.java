@@ -8,6 +8,7 @@ import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.ShardDamage;
+import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.blob.BlobPins;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
@@ -206,10 +207,16 @@ public final class MemoryGateway implements AutoCloseable {
                                         "webhook/shop", Map.of("url", "https://example.com", "tenants", "*"))),
                                 () -> 0)));
         context.registerBean(Authorizer.class);
+        context.registerBean(ExpectedCatalogue.class);
         context.registerBean(CatalogueAvailability.class, () -> new CatalogueAvailability() {
             @Override
             public Optional<String> problem() {
                 return Optional.empty();
+            }
+
+            @Override
+            public boolean isWrong() {
+                return false;
             }
 
             @Override

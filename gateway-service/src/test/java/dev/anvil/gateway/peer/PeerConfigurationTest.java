@@ -2,6 +2,7 @@ package dev.anvil.gateway.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
@@ -42,7 +43,8 @@ final class PeerConfigurationTest {
                 .metadataChannel(
                         new ServiceChannelFactory(credential, local, Optional.empty()),
                         new MetadataSettings(alias.toString()),
-                        Optional.of(() -> 0));
+                        Optional.of(() -> 0),
+                        new ExpectedCatalogue());
         try {
             var _ = CatalogueHealthGrpc.newBlockingStub(channel)
                     .checkDatabases(CheckDatabasesRequest.getDefaultInstance());

@@ -9,6 +9,8 @@ import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.peer.DriveAddresses;
 import dev.anvil.blob.peer.GrpcDriveContentsClient;
 import dev.anvil.blob.peer.GrpcDrivesClient;
+import dev.anvil.catalogue.ExpectedCatalogue;
+import dev.anvil.catalogue.peer.CatalogueHeader;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.catalogue.peer.StampCache;
@@ -56,9 +58,18 @@ class WorkerPeerConfiguration {
         return NodeId.create();
     }
 
+    @Bean
+    ExpectedCatalogue expectedCatalogue(MembershipLink membership) {
+        ExpectedCatalogue expected = new ExpectedCatalogue();
+        membership.onView(expected::noteView);
+        return expected;
+    }
+
     @Bean(destroyMethod = "shutdownNow")
-    ManagedChannel metadataChannel(ServiceChannelFactory channels, WorkerCatalogueSettings settings) {
-        return channels.open(settings.hosts());
+    ManagedChannel metadataChannel(
+            ServiceChannelFactory channels, WorkerCatalogueSettings settings, ExpectedCatalogue expected) {
+        return channels.open(
+                settings.hosts(), () -> ServiceChannelFactory.DEFAULT_DEADLINE, new CatalogueHeader(expected));
     }
 
     @Bean

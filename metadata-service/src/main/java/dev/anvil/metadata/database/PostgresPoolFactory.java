@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
@@ -83,10 +84,16 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     }
 
     FailFastDataSource open(Schema schema, String variable, String url) {
-        return open(schema, variable, url, _ -> true);
+        return open(schema, variable, url, _ -> true, UnaryOperator.identity());
     }
 
-    FailFastDataSource open(Schema schema, String variable, String url, DatabaseWritabilityCheck check) {
+    /** @param guard wraps the source of all connections after the migration */
+    FailFastDataSource open(
+            Schema schema,
+            String variable,
+            String url,
+            DatabaseWritabilityCheck check,
+            UnaryOperator<DataSource> guard) {
         Supplier<PostgresUrl> address = address(schema, variable, url);
         DatabaseWait wait = new DatabaseWait(variable, address.get(), clock);
         migrate(schema, address, wait);
@@ -126,13 +133,13 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         PrimaryWait untilClosed =
                 primary.asLongAs(() -> pool.isDone() && !pool.join().isClosed());
         WriteGuardedDataSource connections = new WriteGuardedDataSource(
-                barrier.guard(new CurrentServerDataSource(untilClosed, address, pooled)), check);
+                barrier.guard(guard.apply(new CurrentServerDataSource(untilClosed, address, pooled))), check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
-        DataSource healthChecks = barrier.guard(new CurrentServerDataSource(
-                primary, () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
+        DataSource healthChecks = barrier.guard(guard.apply(new CurrentServerDataSource(
+                primary, () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout()))));
         pool.complete(new HikariDataSource(config));
         return new FailFastDataSource(
                 pool.join(),

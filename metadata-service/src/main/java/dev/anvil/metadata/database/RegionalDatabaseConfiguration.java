@@ -13,8 +13,16 @@ class RegionalDatabaseConfiguration {
     @Bean
     @Regional
     FailFastDataSource regionalDataSource(
-            DatabaseSettings settings, PostgresPoolFactory pool, Optional<DatabaseWritabilityCheck> check) {
-        return pool.open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", settings.regionalUrl(), check.orElse(_ -> true));
+            DatabaseSettings settings,
+            PostgresPoolFactory pool,
+            Optional<DatabaseWritabilityCheck> check,
+            ServedCatalogue catalogue) {
+        return pool.open(
+                Schema.REGIONAL,
+                "REGIONAL_DATABASE_URL",
+                settings.regionalUrl(),
+                check.orElse(_ -> true),
+                catalogue::guard);
     }
 
     @Bean

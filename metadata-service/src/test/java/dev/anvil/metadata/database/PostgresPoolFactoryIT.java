@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.postgresql.PGConnection;
@@ -55,7 +56,8 @@ class PostgresPoolFactoryIT {
             return true;
         };
 
-        try (FailFastDataSource pool = factory.open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", url, endFirstSession)) {
+        try (FailFastDataSource pool = factory.open(
+                Schema.REGIONAL, "REGIONAL_DATABASE_URL", url, endFirstSession, UnaryOperator.identity())) {
             assertThat(JdbcClient.create(pool)
                             .sql("show transaction_isolation")
                             .query(String.class)

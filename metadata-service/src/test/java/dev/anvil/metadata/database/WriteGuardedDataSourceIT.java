@@ -8,6 +8,7 @@ import dev.anvil.runtime.database.PrimaryWait;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -21,7 +22,7 @@ class WriteGuardedDataSourceIT {
         DatabaseSettings settings = new DatabaseSettings(url, "", "", 4, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
         try (FailFastDataSource pool = new PostgresPoolFactory(
                         settings, MovedDatabaseUrls.NONE, PrimaryWait.NONE, null, InstantSource.system())
-                .open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", url, _ -> permitted.get())) {
+                .open(Schema.REGIONAL, "REGIONAL_DATABASE_URL", url, _ -> permitted.get(), UnaryOperator.identity())) {
             JdbcClient jdbc = JdbcClient.create(pool);
             assertThat(jdbc.sql("select count(*) from bucket")
                             .query(Integer.class)

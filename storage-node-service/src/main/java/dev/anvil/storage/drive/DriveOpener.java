@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -428,7 +429,7 @@ final class DriveOpener implements AutoCloseable {
             });
             registerForClose(folder, load);
             directories.put(folder, directory);
-            return new LocalDrive.Loading(folder, superblock.drive(), load);
+            return new LocalDrive.Loading(folder, superblock.drive(), superblock.catalogue(), load);
         } catch (IOException | RuntimeException e) {
             return refused(folder, knownId, e);
         }
@@ -444,7 +445,7 @@ final class DriveOpener implements AutoCloseable {
 
     /** Returns what has become of a loading drive after at most this time. */
     LocalDrive await(LocalDrive drive, Duration limit) {
-        if (!(drive instanceof LocalDrive.Loading(Path folder, DriveId id, DriveLoad load))) {
+        if (!(drive instanceof LocalDrive.Loading(Path folder, DriveId id, Optional<UUID> _, DriveLoad load))) {
             return drive;
         }
         try {

@@ -5,6 +5,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.storage.engine.Drive;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 
 /** A folder that is configured as a drive: loading, open, or refused with a reason. */
 public sealed interface LocalDrive {
@@ -35,7 +36,7 @@ public sealed interface LocalDrive {
     }
 
     /** A drive of this node that serves no requests yet. */
-    record Loading(Path folder, DriveId id, DriveLoad load) implements LocalDrive {}
+    record Loading(Path folder, DriveId id, Optional<UUID> catalogue, DriveLoad load) implements LocalDrive {}
 
     /**
      * An open drive, which may have failed since.

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +65,13 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         return switch (drive) {
             case LocalDrive.Open open -> view(open, disks);
             case LocalDrive.Loading loading ->
-                unreadable(id, drive, loading.load().describe(), !loading.hasFailed());
-            case LocalDrive.Refused refused -> unreadable(id, drive, refused.problem(), false);
+                unreadable(id, drive, loading.load().describe(), !loading.hasFailed(), loading.catalogue());
+            case LocalDrive.Refused refused -> unreadable(id, drive, refused.problem(), false, Optional.empty());
         };
     }
 
-    private static DriveView unreadable(DriveId id, LocalDrive drive, String problem, boolean loading) {
+    private static DriveView unreadable(
+            DriveId id, LocalDrive drive, String problem, boolean loading, Optional<UUID> catalogue) {
         return new DriveView(
                 id,
                 0,
@@ -78,7 +80,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 false,
                 DriveView.UNKNOWN_DISK,
                 new DriveView.Space(0, 0),
-                new DriveView.Details(folder(drive), "", problem, Optional.empty(), loading));
+                new DriveView.Details(folder(drive), "", problem, Optional.empty(), loading, catalogue));
     }
 
     private DriveView view(LocalDrive.Open open, List<Disk> disks) {
@@ -97,7 +99,13 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                         .orElse(DriveView.UNKNOWN_DISK),
                 new DriveView.Space(
                         status.usableBytes(), status.garbageBytes(), status.indexBytes(), status.preparedBytes()),
-                new DriveView.Details(folder(open), open.device(), problem(status), open.replaced(), false),
+                new DriveView.Details(
+                        folder(open),
+                        open.device(),
+                        problem(status),
+                        open.replaced(),
+                        false,
+                        open.drive().superblock().catalogue()),
                 speed.latencyMicros(),
                 speed.slow(),
                 open.drive().isRotating());

@@ -142,7 +142,7 @@ final class AlertChannel {
                             || !finding.subject().equals(receiver.name()))
                     .toList();
             // An outage that has begun since the lease was renewed is left to the next round.
-            if (findings.stream().anyMatch(AlertChannel::isOutage)) {
+            if (findings.stream().anyMatch(Finding::isOutage)) {
                 return Optional.empty();
             }
             Optional<Told> sent = tell(problems, told.get(), findings);
@@ -176,18 +176,14 @@ final class AlertChannel {
 
     private static List<Finding> outageWithItsCauses(List<Finding> findings) {
         String others = findings.stream()
-                .filter(finding -> !isOutage(finding) && finding.severity() == Severity.BAD)
+                .filter(finding -> !finding.isOutage() && finding.severity() == Severity.BAD)
                 .map(finding -> " " + finding.title() + ".")
                 .collect(Collectors.joining());
         return findings.stream()
-                .filter(AlertChannel::isOutage)
+                .filter(Finding::isOutage)
                 .map(outage ->
                         new Finding(outage.kind(), outage.severity(), outage.title(), outage.explanation() + others))
                 .toList();
-    }
-
-    private static boolean isOutage(Finding finding) {
-        return finding.kind() == Kind.CATALOGUE_UNREACHABLE;
     }
 
     /** Returns what the receiver knows now, or empty if no message was due. */

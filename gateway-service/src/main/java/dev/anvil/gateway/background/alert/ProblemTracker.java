@@ -128,7 +128,7 @@ final class ProblemTracker {
     /** Returns whether the problem cannot be seen because of the other finding, so that its absence means nothing. */
     private static boolean hides(Finding other, Finding problem) {
         return switch (other.kind()) {
-            case CATALOGUE_UNREACHABLE, REDUNDANCY_UNKNOWN -> true;
+            case CATALOGUE_UNREACHABLE, WRONG_CATALOGUE, REDUNDANCY_UNKNOWN -> true;
             case NODE_DOWN -> (problem.subject() + ":").startsWith(other.subject() + ":");
             case DRIVES_FULL, DRIVE_SLOW ->
                 problem.kind() == Kind.DRIVE_WARNING && (problem.subject() + ":").startsWith(other.subject() + ":");

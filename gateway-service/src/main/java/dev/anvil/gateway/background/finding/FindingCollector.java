@@ -86,7 +86,7 @@ public final class FindingCollector {
     /** Returns the outage, and what the membership and this gateway know. */
     public List<Finding> collectWithoutCatalogue(String reason) {
         return collect(findings -> {
-            findings.add(Finding.ofOutage(reason));
+            findings.add(catalogue.isWrong() ? Finding.ofWrongCatalogue(reason) : Finding.ofOutage(reason));
             findings.addAll(NodeFindings.of(facts.cluster(), Optional.empty()));
         });
     }

@@ -121,10 +121,12 @@ public final class MultipartPut {
         Upload upload = find(requester, target);
         puts.requireSpace(bucket, 0, content.length());
         NewContent part = content.withChecksums(checksums(upload, content.checksums()));
-        UncommittedContent written = puts.write(bucket, upload.attributes(), dataKey(bucket, upload, encryption), part);
+        ObjectPut.Written written = puts.write(bucket, upload.attributes(), dataKey(bucket, upload, encryption), part);
         Instant modified = puts.commit(
-                bucket, written, current -> uploads.commitPart(new PartCommit(target.in(current), number, written)));
-        return new StoredPart(upload, written, modified);
+                bucket,
+                written,
+                current -> uploads.commitPart(new PartCommit(target.in(current), number, written.content())));
+        return new StoredPart(upload, written.content(), modified);
     }
 
     /** The upload determines the checksum algorithm of its parts. A different one is refused. */

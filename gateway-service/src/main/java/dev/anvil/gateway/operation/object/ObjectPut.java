@@ -5,6 +5,7 @@ import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.TooFewDrivesException;
 import dev.anvil.catalogue.CommittedVersion;
+import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
@@ -104,9 +105,13 @@ public final class ObjectPut {
     /** The new version and its encryption. */
     public record Stored(CommittedVersion version, @Nullable Encryption encryption) {}
 
+    /** Content on the drives, and the generation of the {@link ExpectedCatalogue} that it was written for. */
+    record Written(UncommittedContent content, long generation) {}
+
     private final ObjectCatalogue objects;
     private final StagingBucketCatalogue stagingBuckets;
     private final CatalogueAvailability catalogue;
+    private final ExpectedCatalogue expectedCatalogue;
     private final StaleBucketRetry bucketRetry;
     private final QuotaGuard quotas;
     private final HistorySpaceGuard space;
@@ -120,6 +125,7 @@ public final class ObjectPut {
             ObjectCatalogue objects,
             StagingBucketCatalogue stagingBuckets,
             CatalogueAvailability catalogue,
+            ExpectedCatalogue expectedCatalogue,
             StaleBucketRetry bucketRetry,
             QuotaGuard quotas,
             HistorySpaceGuard space,
@@ -131,6 +137,7 @@ public final class ObjectPut {
         this.objects = objects;
         this.stagingBuckets = stagingBuckets;
         this.catalogue = catalogue;
+        this.expectedCatalogue = expectedCatalogue;
         this.bucketRetry = bucketRetry;
         this.quotas = quotas;
         this.space = space;
@@ -197,7 +204,7 @@ public final class ObjectPut {
         NewObject object = admitted.object();
         Bucket bucket = object.bucket();
         requireConditions(object);
-        UncommittedContent written = write(bucket, admitted.attributes(), admitted.dataKey(), content);
+        Written written = write(bucket, admitted.attributes(), admitted.dataKey(), content);
         VersionId version = VersionId.create(clock.instant());
         CommittedVersion committed = commit(
                 bucket,
@@ -206,7 +213,7 @@ public final class ObjectPut {
                         staging == null ? current.id() : staging,
                         object.key(),
                         version,
-                        written,
+                        written.content(),
                         admitted.attributes(),
                         object.conditions(),
                         admitted.author(),
@@ -263,9 +270,13 @@ public final class ObjectPut {
     }
 
     /** Writes the content to the drives and verifies its digests. */
-    UncommittedContent write(
-            Bucket bucket, ObjectAttributes attributes, @Nullable NewDataKey dataKey, NewContent content)
+    Written write(Bucket bucket, ObjectAttributes attributes, @Nullable NewDataKey dataKey, NewContent content)
             throws IOException {
+        // Empty content needs no drive, but only the drives can tell whether the catalogue is the right one.
+        if (views.current().defaultScheme().isEmpty()) {
+            throw RefusalReason.NO_DRIVES.failure();
+        }
+        long generation = expectedCatalogue.generation();
         // Without a SHA-256, the catalogue lets no replica repair locked content. Content with a key of the client is
         // never repaired, and its digest would help to guess it.
         boolean withSha256 = (bucket.setting(BucketSetting.OBJECT_LOCK).isPresent()
@@ -291,12 +302,13 @@ public final class ObjectPut {
                     .flatMap(algorithm -> digests.checksum(algorithm).stream())
                     .map(StoredChecksum::ofFullObject)
                     .toList();
-            return new UncommittedContent(
+            UncommittedContent uncommitted = new UncommittedContent(
                     digests.length(),
                     dataKey == null ? digests.md5() : dataKey.etag(digests.md5()),
                     checksums,
                     blob,
                     withSha256 ? digests.checksum(Algorithm.SHA256).orElseThrow() : null);
+            return new Written(uncommitted, generation);
         }
     }
 
@@ -362,12 +374,13 @@ public final class ObjectPut {
      *
      * @param commit throws a {@link ServiceFailure}, or an exception caused by one, if the content was not committed
      */
-    <T> T commit(Bucket bucket, UncommittedContent content, Function<Bucket, T> commit) {
+    <T> T commit(Bucket bucket, Written written, Function<Bucket, T> commit) {
+        UncommittedContent content = written.content();
         boolean sent = false;
         try {
             quotas.confirm(bucket, content.size());
             sent = true;
-            return bucketRetry.call(bucket, commit);
+            return expectedCatalogue.commit(written.generation(), () -> bucketRetry.call(bucket, commit));
         } catch (RuntimeException e) {
             BlobLayout blob = content.blob();
             if (blob != null && (!sent || isRefusal(e))) {

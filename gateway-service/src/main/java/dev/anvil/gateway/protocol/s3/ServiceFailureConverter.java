@@ -25,7 +25,7 @@ public final class ServiceFailureConverter {
         return switch (failure.refusal()) {
             case TOO_FEW_SHARDS -> "Too few drives of this object are readable. Please try again later.";
             case TOO_FEW_DRIVES, NO_DRIVES -> "Too few drives are available for the object. Please try again later.";
-            case CATALOGUE_AWAY -> "The metadata service is unavailable. Please try again later.";
+            case CATALOGUE_AWAY, WRONG_CATALOGUE -> "The metadata service is unavailable. Please try again later.";
             case NO_PRIMARY, VAULT_AWAY, VAULT_REFUSED ->
                 StringUtils.capitalize(failure.message()) + ". Please try again later.";
             default -> S3ErrorCode.SERVICE_UNAVAILABLE.message();
@@ -78,6 +78,7 @@ public final class ServiceFailureConverter {
                     EPOCH_WENT_BACK,
                     CATALOGUE_AWAY,
                     NO_PRIMARY,
+                    WRONG_CATALOGUE,
                     VAULT_AWAY,
                     VAULT_REFUSED,
                     TOO_FEW_SHARDS,

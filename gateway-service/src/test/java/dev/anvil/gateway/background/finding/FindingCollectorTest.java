@@ -59,6 +59,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     private List<Finding> shared = List.of();
     private final SpaceDescription.Builder space = SpaceDescription.newBuilder();
     private BooleanSupplier halted = () -> false;
+    private boolean wrongCatalogue;
     private Optional<String> outage = Optional.empty();
     private final FindingCollector collector =
             new FindingCollector(this, () -> redundancy, this, () -> List.copyOf(own), () -> mutes, () -> now);
@@ -131,6 +132,15 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
         outage = Optional.of("no majority");
         assertThat(kinds()).containsExactly(Kind.CATALOGUE_UNREACHABLE);
+    }
+
+    @Test
+    void wrongCatalogueIsNamedWithItsRemedy() {
+        outage = Optional.of("the drives belong to catalogue A");
+        wrongCatalogue = true;
+
+        assertThat(kinds()).containsExactly(Kind.WRONG_CATALOGUE);
+        assertThat(collector.collect().getFirst().text()).contains("catalogue A", "REGIONAL_DATABASE_URL");
     }
 
     @Test
@@ -460,6 +470,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     @Override
     public Optional<String> problem() {
         return outage;
+    }
+
+    @Override
+    public boolean isWrong() {
+        return wrongCatalogue;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.anvil.gateway.protocol.http;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListBucketsResponse;
+import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.cache.RoleLookup;
@@ -268,6 +269,11 @@ final class TestGateway implements AutoCloseable {
         }
 
         @Bean
+        ExpectedCatalogue expectedCatalogue() {
+            return new ExpectedCatalogue();
+        }
+
+        @Bean
         ReachableCatalogue catalogueAvailability() {
             return new ReachableCatalogue();
         }
@@ -279,6 +285,11 @@ final class TestGateway implements AutoCloseable {
         @Override
         public Optional<String> problem() {
             return Optional.empty();
+        }
+
+        @Override
+        public boolean isWrong() {
+            return false;
         }
 
         @Override

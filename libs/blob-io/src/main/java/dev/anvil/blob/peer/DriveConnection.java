@@ -103,14 +103,17 @@ final class DriveConnection {
     }
 
     private DriveWriteStream openStream() {
+        Optional<CatalogueStamp> stamp = catalogue.get();
         lock.lock();
         try {
             DriveWriteStream current = stream;
+            if (current != null) {
+                current.closeUnlessFor(stamp);
+            }
             if (current == null || current.isClosed()) {
                 circuitBreaker.requirePermission();
                 resetBackoff();
-                current =
-                        new DriveWriteStream(drive, catalogue.get(), circuitBreaker, methods.local(), System::nanoTime);
+                current = new DriveWriteStream(drive, stamp, circuitBreaker, methods.local(), System::nanoTime);
                 start(current);
                 stream = current;
             }

@@ -120,6 +120,14 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         return abandoned || closeReason != null;
     }
 
+    /** The drive checks the catalogue only in the first frame, so a stream must not be used for another one. */
+    void closeUnlessFor(Optional<CatalogueStamp> stamp) {
+        if (!stamp.map(CatalogueStamp::catalogue).equals(catalogue.map(CatalogueStamp::catalogue)) && !isClosed()) {
+            abandoned = true;
+            call().cancel("the catalogue has changed", null);
+        }
+    }
+
     /**
      * Returns the future of a shard that is about to be sent. It completes with the response of the drive or with the
      * end of the stream.

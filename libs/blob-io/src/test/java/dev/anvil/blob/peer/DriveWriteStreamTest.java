@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.fail;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.setting.HostPort;
@@ -17,6 +18,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,20 @@ final class DriveWriteStreamTest {
         assertThat(stream.isClosed()).isTrue();
         assertThat(circuitBreaker.isLikelyReachable()).isTrue();
         circuitBreaker.requirePermission();
+    }
+
+    @Test
+    void streamEndsWithItsCatalogueButNotWithItsEpoch() {
+        UUID catalogue = new UUID(0, 1);
+        DriveWriteStream stream = new DriveWriteStream(
+                drive, Optional.of(new CatalogueStamp(catalogue, 1)), circuitBreaker, false, nanos::get);
+        stream.start(call);
+
+        stream.closeUnlessFor(Optional.of(new CatalogueStamp(catalogue, 2)));
+        assertThat(stream.isClosed()).isFalse();
+
+        stream.closeUnlessFor(Optional.of(new CatalogueStamp(new UUID(0, 2), 1)));
+        assertThat(stream.isClosed()).isTrue();
     }
 
     @Test

@@ -18,6 +18,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
     /** The kinds are listed in {@code docs/operations/alerts.md}. Causes come before their effects. */
     public enum Kind {
         CATALOGUE_UNREACHABLE,
+        WRONG_CATALOGUE,
         NODE_DOWN,
         MAINTENANCE,
         DRIVE_FAILED,
@@ -91,6 +92,21 @@ public record Finding(Kind kind, String subject, Severity severity, String title
                 "Requests are refused, because the catalogue does not answer",
                 "The reason: " + reason + ". Start the nodes that are down or the database, or repair the network."
                         + " If they are lost for good, see docs/operations/recovery.md.");
+    }
+
+    public static Finding ofWrongCatalogue(String reason) {
+        return new Finding(
+                Kind.WRONG_CATALOGUE,
+                Severity.BAD,
+                "Requests are refused, because the drives belong to another catalogue",
+                "The reason: " + reason + ". Nothing is deleted meanwhile. Set GLOBAL_DATABASE_URL and"
+                        + " REGIONAL_DATABASE_URL to the former databases or restore a backup of them, and restart the"
+                        + " metadata services. Do not erase the drives. See docs/operations/recovery.md.");
+    }
+
+    /** Returns whether the catalogue cannot be used at all. */
+    public boolean isOutage() {
+        return kind == Kind.CATALOGUE_UNREACHABLE || kind == Kind.WRONG_CATALOGUE;
     }
 
     public String id() {

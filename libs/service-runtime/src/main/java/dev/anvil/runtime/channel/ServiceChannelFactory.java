@@ -75,8 +75,8 @@ public final class ServiceChannelFactory {
     }
 
     /** @param deadline for the unary calls that set none */
-    public ManagedChannel open(List<HostPort> addresses, Supplier<Duration> deadline) {
-        ClientInterceptor[] interceptors = interceptors(deadline);
+    public ManagedChannel open(List<HostPort> addresses, Supplier<Duration> deadline, ClientInterceptor... more) {
+        ClientInterceptor[] interceptors = interceptors(deadline, more);
         Optional<InProcessServers.Server> localServer =
                 addresses.size() == 1 ? inProcess.find(addresses.getFirst()) : Optional.empty();
         return localServer
@@ -123,13 +123,13 @@ public final class ServiceChannelFactory {
         return InProcessChannelBuilder.forName(server.name()).intercept(interceptors);
     }
 
-    private ClientInterceptor[] interceptors(Supplier<Duration> deadline) {
+    private ClientInterceptor[] interceptors(Supplier<Duration> deadline, ClientInterceptor... more) {
         return Stream.concat(
                         Stream.of(
                                 new DeadlineClientInterceptor(deadline),
                                 new CredentialClientInterceptor(credential),
                                 new RequestIdClientInterceptor()),
-                        tracing.stream())
+                        Stream.concat(tracing.stream(), Stream.of(more)))
                 .toArray(ClientInterceptor[]::new);
     }
 

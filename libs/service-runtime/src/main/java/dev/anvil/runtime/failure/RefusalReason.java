@@ -61,6 +61,7 @@ public enum RefusalReason {
     VAULT_AWAY(Kind.UNAVAILABLE, "the vault cannot be reached, or is sealed"),
     VAULT_REFUSED(Kind.UNAVAILABLE, "the vault refuses the request"),
     NO_PRIMARY(Kind.UNAVAILABLE, "the catalogue has no primary"),
+    WRONG_CATALOGUE(Kind.UNAVAILABLE, "the drives belong to another catalogue"),
     TOO_FEW_SHARDS(Kind.UNAVAILABLE, "too few drives of the object are readable"),
     NO_DRIVES(Kind.UNAVAILABLE, "no drive is available for the object"),
     TOO_FEW_DRIVES(Kind.UNAVAILABLE, "too few drives are available for the object: try again later"),

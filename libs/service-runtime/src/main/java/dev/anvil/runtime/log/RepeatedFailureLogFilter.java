@@ -144,7 +144,9 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
                 .limit(MAX_CAUSES)
                 .anyMatch(cause -> switch (cause) {
                     case ServiceFailure refusal ->
-                        refusal.is(RefusalReason.NO_PRIMARY) || refusal.is(RefusalReason.CATALOGUE_AWAY);
+                        refusal.is(RefusalReason.NO_PRIMARY)
+                                || refusal.is(RefusalReason.CATALOGUE_AWAY)
+                                || refusal.is(RefusalReason.WRONG_CATALOGUE);
                     case SQLTransientConnectionException _, ConnectException _, NoRouteToHostException _ -> true;
                     case SQLException sql ->
                         LOST_SESSION.matcher(String.valueOf(sql.getSQLState())).matches();

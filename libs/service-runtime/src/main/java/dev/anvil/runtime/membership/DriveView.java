@@ -2,6 +2,7 @@ package dev.anvil.runtime.membership;
 
 import dev.anvil.model.DriveId;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A drive as announced by its node. A drive that is not writable still serves reads.
@@ -52,8 +53,15 @@ public record DriveView(
      * @param problem why the drive is not writable, how far it has loaded, or the warnings of a drive that works
      * @param replaced the drive that was in this folder until the last start of the node
      * @param loading whether the drive makes progress in loading or rebuilding its index, after which it is readable
+     * @param catalogue the catalogue that the drive belongs to; empty if it is unused or cannot be read
      */
-    public record Details(String folder, String device, String problem, Optional<DriveId> replaced, boolean loading) {
+    public record Details(
+            String folder,
+            String device,
+            String problem,
+            Optional<DriveId> replaced,
+            boolean loading,
+            Optional<UUID> catalogue) {
         public static final Details NONE = new Details("", "", "", Optional.empty(), false);
         private static final int MAX_CHARACTERS = 300;
 
@@ -61,6 +69,11 @@ public record DriveView(
             folder = cut(folder);
             device = cut(device);
             problem = cut(problem);
+        }
+
+        /** For a drive that belongs to no catalogue. */
+        public Details(String folder, String device, String problem, Optional<DriveId> replaced, boolean loading) {
+            this(folder, device, problem, replaced, loading, Optional.empty());
         }
 
         private static String cut(String text) {

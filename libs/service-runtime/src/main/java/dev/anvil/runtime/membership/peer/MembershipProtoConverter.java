@@ -1,5 +1,6 @@
 package dev.anvil.runtime.membership.peer;
 
+import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.Drive;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.Role;
@@ -13,6 +14,7 @@ import dev.anvil.runtime.membership.NodeAnnouncement;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
 import java.time.Instant;
 import java.util.HashMap;
@@ -122,6 +124,7 @@ public final class MembershipProtoConverter {
                 .setLatencyMicros(drive.latencyMicros())
                 .setSlow(drive.slow())
                 .setRotating(drive.rotating())
+                .setCatalogueId(drive.details().catalogue().map(UuidBytes::of).orElse(ByteString.EMPTY))
                 .setReplacedDriveId(
                         drive.details().replaced().map(DriveId::toString).orElse(""))
                 .build();
@@ -144,7 +147,10 @@ public final class MembershipProtoConverter {
                         Optional.of(drive.getReplacedDriveId())
                                 .filter(id -> !id.isEmpty())
                                 .map(DriveId::parse),
-                        drive.getLoading()),
+                        drive.getLoading(),
+                        Optional.of(drive.getCatalogueId())
+                                .filter(id -> !id.isEmpty())
+                                .map(UuidBytes::toUuid)),
                 drive.getLatencyMicros(),
                 drive.getSlow(),
                 drive.getRotating());
