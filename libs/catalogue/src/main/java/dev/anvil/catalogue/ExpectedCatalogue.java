@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.catalogue;
 
 import dev.anvil.model.CatalogueStamp;

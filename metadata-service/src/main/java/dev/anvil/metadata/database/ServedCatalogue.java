@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.metadata.database;
 
 import dev.anvil.runtime.failure.RefusalReason;

@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.catalogue.peer.CatalogueHeader;

@@ -76,7 +76,8 @@ class ReadmeIT {
                                 Stream.of(singleSpaced(block.code()).split("\\.{3}|\n"))
                                         .filter(part -> !part.isBlank())
                                         .toList());
-            } else if (!block.code().equals(START) && !NOT_RUN.matcher(block.code()).lookingAt()) {
+            } else if (!block.code().equals(START)
+                    && !NOT_RUN.matcher(block.code()).lookingAt()) {
                 String script = block.code().replace("127.0.0.1:50051", instance.value("ANVIL_ENDPOINT"));
                 output = shell.run("bash", "-euo", "pipefail", "-c", script)
                         .succeeded()
