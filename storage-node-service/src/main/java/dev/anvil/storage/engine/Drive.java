@@ -466,8 +466,8 @@ public final class Drive implements AutoCloseable {
     }
 
     /**
-     * Returns a page of stored shards ordered by id, including the incomplete ones that a start has kept. A shard that exists during the whole listing is returned exactly
-     * once.
+     * Returns a page of shards ordered by id, including the incomplete ones that a start has kept. A shard that exists
+     * during the whole listing is returned exactly once.
      *
      * @param after the last shard of the previous page
      */

@@ -4,7 +4,7 @@ import dev.anvil.storage.engine.disk.DriveDirectory;
 import java.io.IOException;
 import java.util.List;
 
-/** A segment number that only grows. It is stored in the name of an empty file, so it outlasts a rebuild of the index. */
+/** A segment number that only grows. It is the name of an empty file, so it outlasts a rebuild of the index. */
 final class StoredNumber {
     private final DriveDirectory directory;
     private final String prefix;
