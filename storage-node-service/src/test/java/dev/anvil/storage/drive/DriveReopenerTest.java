@@ -266,7 +266,8 @@ class DriveReopenerTest {
     void warningsOfAWorkingDriveAreAnnounced() throws Exception {
         DriveId id = drives.open().getFirst().id();
         opener.close();
-        Files.write(root.resolve("drive-1").resolve(Segment.nameOf(7)), new byte[4096]);
+        // Like a file with a damaged inode, a link to itself cannot be opened.
+        Files.createSymbolicLink(root.resolve("drive-1").resolve(Segment.nameOf(7)), Path.of(Segment.nameOf(7)));
         open();
         assertThat(announced(id).writable()).isTrue();
         assertThat(announced(id).details().problem()).contains(Segment.nameOf(7));

@@ -122,7 +122,7 @@ class EngineKillIT {
         }
         assertThat(there).as("acknowledged shards").containsAll(acknowledged);
         assertThat(there).as("deleted shards").doesNotContainAnyElementsOf(deleted);
-        assertThat(drive.status().warnings())
+        assertThat(drive.damageAtStart())
                 .filteredOn(damage -> damage.contains("shards have missing units"))
                 .isEmpty();
         acknowledged.addAll(there);
