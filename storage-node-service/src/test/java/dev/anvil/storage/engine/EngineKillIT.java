@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -111,6 +112,12 @@ class EngineKillIT {
     private void check(Drive drive) {
         Set<ShardId> there = new HashSet<>();
         for (SealedShard shard : drive.list(Optional.empty(), 1_000_000)) {
+            if (!drive.contains(shard.id())) {
+                // The kill has interrupted its upload.
+                assertThat(drive.missing(List.of(shard.id()))).hasSize(1);
+                assertThat(deleted).doesNotContain(shard.id());
+                continue;
+            }
             there.add(shard.id());
             int units = drive.units(shard.id());
             for (int stripe = 0; stripe < units; stripe++) {
@@ -122,9 +129,7 @@ class EngineKillIT {
         }
         assertThat(there).as("acknowledged shards").containsAll(acknowledged);
         assertThat(there).as("deleted shards").doesNotContainAnyElementsOf(deleted);
-        assertThat(drive.damageAtStart())
-                .filteredOn(damage -> damage.contains("shards have missing units"))
-                .isEmpty();
+        assertThat(drive.damageAtStart()).as("a kill is no damage").isEmpty();
         acknowledged.addAll(there);
         deleting.clear();
     }
