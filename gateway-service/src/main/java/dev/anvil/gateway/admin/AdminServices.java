@@ -223,9 +223,13 @@ class AdminServices {
 
     @Bean
     BindableService verificationAdmin(Verification verification) {
+        ScanLimiter reads = new ScanLimiter();
         return new AdminServiceBuilder(VerificationAdminGrpc.getServiceDescriptor())
                 .view(VerificationAdminGrpc.getVerifyBlobsMethod(), verification::verifyBlobs)
-                .view(VerificationAdminGrpc.getVerifyContentsMethod(), verification::verifyContents)
+                .view(
+                        VerificationAdminGrpc.getVerifyContentsMethod(),
+                        request ->
+                                reads.run(ApiCaller.current().adminRole(), () -> verification.verifyContents(request)))
                 .view(VerificationAdminGrpc.getFindObjectsOfBlobsMethod(), backends.blobs()::findObjectsOfBlobs)
                 .view(VerificationAdminGrpc.getVerifyDriveMethod(), verification::verifyDrive)
                 .build();

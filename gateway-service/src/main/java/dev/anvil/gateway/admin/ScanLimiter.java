@@ -7,8 +7,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Limits the calls that make the catalogue read many blobs. Each role runs one at a time, so viewers cannot keep an
- * administrator from a drain.
+ * Limits the calls that read many blobs, in the catalogue or on the drives. Each role runs one at a time, so viewers
+ * cannot keep an administrator from working.
  */
 final class ScanLimiter {
     /** The call that runs, and those that wait. A page of the console makes one for each drain. */
@@ -23,7 +23,7 @@ final class ScanLimiter {
             throw new ServiceFailure(
                     ServiceFailure.Kind.UNAVAILABLE,
                     "TOO_MANY_SCANS",
-                    "other calls are counting shards: try again later");
+                    "other calls are counting or reading shards: try again later");
         }
         // The catalogue finishes a scan even if its caller has left, so a cancellation must not free the place.
         Context uncancellable = Context.current().fork();
