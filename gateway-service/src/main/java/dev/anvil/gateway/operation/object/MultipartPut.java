@@ -23,6 +23,7 @@ import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
@@ -117,6 +118,10 @@ public final class MultipartPut {
             @Nullable RequestedEncryption encryption,
             NewContent content)
             throws IOException {
+        if (number < 1 || number > UploadCatalogue.MAX_PARTS) {
+            throw ServiceFailure.invalid(
+                    "a part number must be from 1 to " + UploadCatalogue.MAX_PARTS + ", not " + number);
+        }
         Bucket bucket = target.bucket();
         Upload upload = find(requester, target);
         puts.requireSpace(bucket, 0, content.length());

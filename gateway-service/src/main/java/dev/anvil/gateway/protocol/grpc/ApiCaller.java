@@ -86,6 +86,11 @@ public record ApiCaller(
         return scopes.isEmpty() ? null : new ScopedCaller(user, scopes, keys);
     }
 
+    /** Adds condition keys that describe the message of the call, as headers would in S3. */
+    ApiCaller with(ConditionContext more) {
+        return new ApiCaller(user, accessKeyId, adminRole, grants, scopes, scoped, keys, more.and(conditionKeys));
+    }
+
     /** Returns the caller for the audit log. */
     public String description() {
         return user.tenant().name() + "/" + user.name() + " (" + accessKeyId + ")" + user.startedBy();

@@ -34,6 +34,7 @@ import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredHttpHeader;
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
@@ -63,6 +64,7 @@ import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
+import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -137,11 +139,12 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             return response(puts.put(requester(), object, content).version());
         }
         MultipartPut.Target upload = upload(metadata.getBucketName(), metadata.getObjectKey(), metadata.getUploadId());
-        return putPart(upload, metadata.getPartNumber(), content);
+        return putPart(requester(), upload, metadata.getPartNumber(), content);
     }
 
-    private PutObjectResponse putPart(MultipartPut.Target upload, int number, NewContent content) throws IOException {
-        MultipartPut.StoredPart part = multipart.putPart(requester(), upload, number, null, content);
+    private PutObjectResponse putPart(Requester requester, MultipartPut.Target upload, int number, NewContent content)
+            throws IOException {
+        MultipartPut.StoredPart part = multipart.putPart(requester, upload, number, null, content);
         return PutObjectResponse.newBuilder()
                 .setEtag(part.content().etag().value())
                 .build();
@@ -229,24 +232,29 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                     request.getSourceKey(),
                     version(request.hasSourceVersionId(), request.getSourceVersionId()),
                     request.hasSourceIfMatch() ? request.getSourceIfMatch() : null);
+            Requester requester = requester(CopyConditionKeys.ofSource(request));
             if (!request.getUploadId().isEmpty()) {
-                return copyPart(source, request);
+                return copyPart(requester, source, request);
             }
             long limit = request.getMaxRewrittenBytes() > 0 ? request.getMaxRewrittenBytes() : ObjectPut.MAX_BYTES;
             NewObject target = newObject(request.getBucketName(), request.getObjectKey(), ObjectAttributes.NONE);
-            ObjectCopy.Copied copied = copies.copy(requester(), source, target, ObjectCopy.Directives.NONE, limit);
+            ObjectCopy.Copied copied = copies.copy(requester, source, target, ObjectCopy.Directives.NONE, limit);
             return response(copied.copy().version());
         });
     }
 
-    private PutObjectResponse copyPart(ObjectCopy.Source source, CopyObjectRequest request) throws IOException {
+    private PutObjectResponse copyPart(Requester requester, ObjectCopy.Source source, CopyObjectRequest request)
+            throws IOException {
         MultipartPut.Target upload = upload(request.getBucketName(), request.getObjectKey(), request.getUploadId());
         ObjectVersion found =
-                copies.findSource(requester(), source, upload.bucket(), selection(request.getSourceRange()));
+                copies.findSource(requester, source, upload.bucket(), selection(request.getSourceRange()));
         ByteRange range = range(request.getSourceRange(), found.size());
         try (InputStream bytes = gets.content(found, null).open(range)) {
             return putPart(
-                    upload, request.getPartNumber(), NewContent.of(bytes, OptionalLong.of(range.length()), buffers));
+                    requester,
+                    upload,
+                    request.getPartNumber(),
+                    NewContent.of(bytes, OptionalLong.of(range.length()), buffers));
         }
     }
 
@@ -273,7 +281,12 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                         request.hasSourceIfMatch() ? request.getSourceIfMatch() : null);
                 object = copies.targetOfParts(requester(), source, object);
             }
-            MultipartPut.Begun upload = multipart.begin(requester(), object, NewContent.DEFAULT_CHECKSUM, true);
+            List<Tag> tags = object.attributes().tags();
+            Requester requester = requester(CopyConditionKeys.ofUpload(tags));
+            if (!tags.isEmpty()) {
+                requester.require(ObjectPermissions.WRITE_TAGS, object.bucket(), object.key());
+            }
+            MultipartPut.Begun upload = multipart.begin(requester, object, NewContent.DEFAULT_CHECKSUM, true);
             return BeginUploadResponse.newBuilder()
                     .setUploadId(upload.id().value())
                     .build();
@@ -364,6 +377,10 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
 
     private Requester requester() {
         return buckets.requester(ApiCaller.current());
+    }
+
+    private Requester requester(ConditionContext ofMessage) {
+        return buckets.requester(ApiCaller.current().with(ofMessage));
     }
 
     private NewObject newObject(String bucket, String key, ObjectAttributes attributes) {

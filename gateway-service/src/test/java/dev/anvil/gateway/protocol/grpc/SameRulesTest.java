@@ -1,6 +1,7 @@
 package dev.anvil.gateway.protocol.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.Usage;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules for objects are the same through every protocol. */
 final class SameRulesTest {
@@ -165,6 +167,44 @@ final class SameRulesTest {
         assertRefused(Write.COPY, "AccessDenied");
         assertRefused(Write.GRPC_COPY, "AccessDenied");
         assertRefused(Write.GRPC_COPY_IN_PARTS, "AccessDenied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s3:PutObject", "s3:PutObjectTagging"})
+    void uploadCannotTakeForbiddenTagsFromASource(String action) throws Exception {
+        denyIf(action, "s3:RequestObjectTag/kind", "pet");
+
+        assertRefused(Write.GRPC_COPY_IN_PARTS, "AccessDenied");
+        assertThat(write(Write.GRPC_MULTIPART)).isEqualTo(DONE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COPY", "GRPC_COPY", "GRPC_COPY_IN_PARTS"})
+    void bucketPolicyDeniesASourceOfCopies(Write way) throws Exception {
+        denyIf("s3:PutObject", "s3:x-amz-copy-source", "*sources/*");
+
+        assertRefused(way, "AccessDenied");
+        assertThat(write(Write.GRPC_PUT)).isEqualTo(DONE);
+    }
+
+    private void denyIf(String action, String key, String pattern) {
+        prepare("/photos?policy", """
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": "*", "Action": "%s",
+                "Resource": "arn:aws:s3:::photos/*", "Condition": {"StringLike": {"%s": "%s"}}}]}""".formatted(action, key, pattern));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10_001})
+    void invalidPartNumberIsRefusedBeforeThePartIsWritten(int number) throws Exception {
+        String id = objects.beginUpload(BeginUploadRequest.newBuilder()
+                        .setBucketName("photos")
+                        .setObjectKey("cat")
+                        .build())
+                .getUploadId();
+
+        assertThatThrownBy(() -> objects.copyObject(
+                        copyOfCat().setUploadId(id).setPartNumber(number).build()))
+                .hasMessageStartingWith("INVALID_ARGUMENT: a part number");
     }
 
     @Test
