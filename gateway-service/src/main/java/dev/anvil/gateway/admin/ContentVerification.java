@@ -215,7 +215,7 @@ final class ContentVerification {
             }
             answered += result.getMissing() ? 0 : 1;
             result.getBadStripesList().forEach(stripe -> badUnits[stripe - section.first()]++);
-            if (result.getMissing() || result.getBadStripesCount() > 0) {
+            if (result.getMissing() || result.getDamaged() || result.getBadStripesCount() > 0) {
                 MissingShard broken = Verification.missing(shard.getKey(), shard.getValue(), !result.getMissing());
                 damage.addMissing(broken);
                 brokenByDrive
@@ -224,7 +224,8 @@ final class ContentVerification {
             }
         }
         damage.setPresent(answered - Arrays.stream(badUnits).max().orElse(0));
-        return damage.getPresent() == blob.scheme().shards() ? Optional.empty() : Optional.of(damage.build());
+        boolean fine = damage.getPresent() == blob.scheme().shards() && damage.getMissingCount() == 0;
+        return fine ? Optional.empty() : Optional.of(damage.build());
     }
 
     /** Returns the numbers of the weaker section, with the missing shards of both. */

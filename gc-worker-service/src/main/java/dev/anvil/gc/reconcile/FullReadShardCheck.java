@@ -4,12 +4,14 @@ import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.Urgency;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -18,7 +20,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.springframework.stereotype.Component;
 
-/** Checks a shard by reading all of it, which verifies the checksums of its records. */
+/**
+ * Checks a shard by reading all of it, which verifies the checksums of its records. A shard that its drive reports as
+ * damaged fails even if all units can be read: it may have lost its seal, or be readable only at times.
+ */
 @Component
 final class FullReadShardCheck implements ShardCheck {
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
@@ -28,8 +33,10 @@ final class FullReadShardCheck implements ShardCheck {
 
     private final Map<Urgency, DrivesClient> clients = new ConcurrentHashMap<>();
     private final DrivesClient drives;
+    private final ShardInspector inspector;
 
-    FullReadShardCheck(DrivesClient drives) {
+    FullReadShardCheck(DrivesClient drives, ShardInspector inspector) {
+        this.inspector = inspector;
         this.drives = drives;
     }
 
@@ -61,7 +68,11 @@ final class FullReadShardCheck implements ShardCheck {
                     read.request(1);
                 }
             }
-            return Optional.empty();
+            return inspector.missing(shard.drive(), List.of(shard.shard())).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ShardFailure.CORRUPT);
+        } catch (ShardException e) {
+            return Optional.of(e.failure());
         } finally {
             read.cancel();
         }

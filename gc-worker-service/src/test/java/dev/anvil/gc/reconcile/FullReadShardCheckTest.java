@@ -9,6 +9,7 @@ import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
@@ -18,17 +19,19 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.model.ShardSummary;
 import dev.anvil.model.Urgency;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FullReadShardCheckTest {
     private final ShardPlacement shard = new ShardPlacement(DriveId.create(), ShardId.create(Instant.EPOCH));
     private final OneShard drive = new OneShard();
-    private final FullReadShardCheck check = new FullReadShardCheck(drive);
+    private final FullReadShardCheck check = new FullReadShardCheck(drive, drive);
 
     @Test
     void shardIsIntactIfAllUnitsAreReadable() throws InterruptedException {
@@ -49,6 +52,13 @@ class FullReadShardCheckTest {
     }
 
     @Test
+    void shardThatItsDriveReportsAsDamagedFailsWithReadableUnits() throws InterruptedException {
+        drive.lacksSeal = true;
+
+        assertThat(check.check(blob(10 * 4 * 1_024), 0, Urgency.REPAIR)).contains(ShardFailure.CORRUPT);
+    }
+
+    @Test
     void emptyBlobIsIntact() throws InterruptedException {
         assertThat(check.check(blob(0), 0, Urgency.REPAIR)).isEmpty();
 
@@ -61,10 +71,26 @@ class FullReadShardCheckTest {
     }
 
     /** A drive that answers immediately in the calling thread. */
-    private static final class OneShard implements DrivesClient {
+    private static final class OneShard implements DrivesClient, ShardInspector {
+        boolean lacksSeal;
         int badAt = Integer.MAX_VALUE;
         int given;
         int mostWaiting;
+
+        @Override
+        public Set<ShardId> missing(DriveId drive, List<ShardId> shards) {
+            return lacksSeal ? Set.copyOf(shards) : Set.of();
+        }
+
+        @Override
+        public boolean matches(DriveId drive, long fromMillis, long untilMillis, ShardSummary expected) {
+            throw new AssertionError("a check compares no summaries");
+        }
+
+        @Override
+        public Report report(DriveId drive) {
+            throw new AssertionError("a check asks for no report");
+        }
 
         @Override
         public boolean isLikelyReachable(DriveId drive) {

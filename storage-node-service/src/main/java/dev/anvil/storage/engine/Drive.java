@@ -457,6 +457,11 @@ public final class Drive implements AutoCloseable {
         return executor.read(() -> index.contains(shard));
     }
 
+    /** Returns whether the drive has at least a part of the shard. */
+    public boolean stores(ShardId shard) {
+        return executor.read(() -> index.find(shard).isStored());
+    }
+
     /** Looks up neighbouring ids one after another, because they share blocks of the index. */
     private Set<ShardId> sealedAmong(Collection<ShardId> shards) {
         return executor.read(() -> shards.stream()

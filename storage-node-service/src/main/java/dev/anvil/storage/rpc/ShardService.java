@@ -205,7 +205,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             try (var _ = drive.budget().use(Urgency.BACKGROUND)) {
                 for (ShardId shard : drive.missing(shards)) {
                     response.addMissing(IdProtoConverter.bytes(shard));
-                    if (drive.contains(shard)) {
+                    if (drive.stores(shard)) {
                         response.addDamaged(IdProtoConverter.bytes(shard));
                     }
                 }

@@ -44,6 +44,7 @@ final class UnitVerifier {
                     result.addBadStripes(stripe);
                 }
             }
+            result.setDamaged(!drive.missing(List.of(shard)).isEmpty());
         } catch (StorageFailure.ShardNotFound _) {
             result.clear().setMissing(true);
         }

@@ -181,13 +181,14 @@ class DamageCampaignIT {
 
     private record Unit(int stripe, int from, int upTo) {}
 
-    /** Finds everything that looks like the record of a unit, by the offsets in drive-format.md. */
+    /** Finds everything that looks like a unit or a seal, by the offsets in drive-format.md. */
     private static List<Unit> unitsIn(byte[] file) {
         ByteBuffer numbers = ByteBuffer.wrap(file);
         List<Unit> units = new ArrayList<>();
         for (int at = 0; at + HEADER <= file.length; at += HEADER) {
             boolean isUnit = new String(file, at, 4, StandardCharsets.ISO_8859_1).equals("ANVR")
-                    && (file[at + 4] == 2 || file[at + 4] == 3)
+                    && file[at + 4] >= 2
+                    && file[at + 4] <= 4
                     && numbers.getLong(at + 40) == at;
             if (isUnit) {
                 int length = Math.clamp(numbers.getInt(at + 28), 0, file.length);
