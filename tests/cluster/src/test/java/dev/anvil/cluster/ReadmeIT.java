@@ -28,7 +28,7 @@ class ReadmeIT {
     /** The shared instance was started by this command, but with free ports. */
     private static final String START = "./anvil up\n";
 
-    /** The diagram, and the commands that the tests in {@code tests/deploy} check. */
+    /** The diagram, and the commands that need a container runtime or Kubernetes. */
     private static final Pattern NOT_RUN = Pattern.compile("flowchart|docker|helm");
 
     private final Instance instance;
@@ -49,6 +49,12 @@ class ReadmeIT {
     @Test
     void readmeBringsADeletedFileBack() {
         assertThat(follow("README.md")).contains("Hello\n");
+    }
+
+    @Test
+    void readmeStartsTheContainerAsItsGuideDoes() {
+        assertThat(Document.read("docs/operations/containers.md").text())
+                .contains(Document.read("README.md").script("docker run"));
     }
 
     @Test

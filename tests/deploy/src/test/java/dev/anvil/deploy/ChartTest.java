@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.marcnuri.helm.LintResult;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -74,6 +76,30 @@ class ChartTest {
     @BeforeEach
     void emptyCluster() {
         cluster.isEmpty();
+    }
+
+    @Test
+    void commandsOfTheReadmeInstallTheServicesAndScaleTheGateways() {
+        List<String> words = List.of(
+                Document.read("README.md").script("helm install").strip().split("\\s+"));
+        String values = words.get(words.indexOf("--values") + 1);
+        List<String> setting = List.of(words.get(words.indexOf("--set") + 1).split("=", 2));
+
+        String rendered = Chart.helm()
+                .template()
+                .withName("anvil")
+                .withNamespace("s3")
+                .withKubeVersion("1.31.0")
+                .withValuesFile(Checkout.root().resolve(values))
+                .set(setting.getFirst(), setting.getLast())
+                .call();
+
+        assertThat(Chart.objects(rendered))
+                .filteredOn(Deployment.class::isInstance)
+                .map(Deployment.class::cast)
+                .filteredOn(deployment -> deployment.getSpec().getReplicas() == Integer.parseInt(setting.getLast()))
+                .map(deployment -> deployment.getMetadata().getName())
+                .containsExactly("anvil-gateway");
     }
 
     @Test
