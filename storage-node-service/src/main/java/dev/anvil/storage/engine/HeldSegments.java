@@ -7,6 +7,7 @@ import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.storage.engine.segment.Segment.Flag;
 import dev.anvil.storage.engine.segment.SegmentEntry;
+import dev.anvil.storage.engine.segment.SegmentFooter;
 import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,13 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The segments in which a start has found damage. Their unrecognized bytes may be records of live objects, and may
+ * The segments in which a start has found invalid records. Their unrecognized bytes may be records of live objects, and may
  * become readable again, for example after a cable was replaced or a better copy of the disk was made. Therefore a held
- * segment is not truncated, compacted or dropped, and only records that are known to be dead are wiped in it.
+ * segment is neither compacted nor dropped, and only records that are known to be dead are wiped in it.
  *
  * <p>Each start reads the held segments again, and rebuilds the index only if one has records that the index lacks. A
  * segment is released to compaction after a week, if a last reading finds nothing new and the drive has no incomplete
  * shard any more. Only the catalogue removes incomplete shards, when it has replaced them or does not need them.
+ *
+ * <p>A last segment that has lost its end without a trace looks intact. For the same week, each start therefore checks
+ * whether a segment that was completed by an earlier start has been replaced by a better copy.
  */
 final class HeldSegments {
     /** An operator has this long to remove the cause of the damage. */
@@ -50,7 +54,9 @@ final class HeldSegments {
 
     /** The caller stores the segment in the index. */
     void hold(Segment segment) {
-        segment.hold(clock.instant());
+        watch(segment);
+        segment.set(Flag.HELD, true);
+        segment.set(Flag.DAMAGED, true);
         held.add(segment);
     }
 
@@ -59,10 +65,26 @@ final class HeldSegments {
         unopenable.add(segment);
     }
 
-    /** Takes over a segment that an earlier start has held. Rejects the index if more of it is readable now. */
+    /** Notes that this start has completed the segment. The caller stores it in the index. */
+    void watch(Segment segment) {
+        segment.setRecoveredAt(clock.instant());
+    }
+
+    /** Returns whether an earlier start has held the segment, or has completed it in the last week. */
+    boolean needsExamination(Segment segment) {
+        return segment.is(Flag.HELD) || (isRecent(segment) && !segment.is(Flag.DROPPING));
+    }
+
+    /** Takes over a segment from an earlier start. Rejects the index if more of it is readable now. */
     void resume(Segment segment) throws IOException {
-        held.add(segment);
+        if (segment.is(Flag.HELD)) {
+            held.add(segment);
+        }
         examine(segment);
+    }
+
+    private boolean isRecent(Segment segment) {
+        return clock.instant().isBefore(segment.recoveredAt().plus(HOLD_TIME));
     }
 
     boolean isEmpty() {
@@ -80,9 +102,7 @@ final class HeldSegments {
     /** Releases at most one segment, because each has to be read. */
     void releaseOne() throws IOException {
         for (Segment segment : held) {
-            if (!unopenable.contains(segment)
-                    && clock.instant().isAfter(segment.heldSince().plus(HOLD_TIME))
-                    && !hasIncompleteShards()) {
+            if (!unopenable.contains(segment) && !isRecent(segment) && !hasIncompleteShards()) {
                 examine(segment);
                 if (!unopenable.contains(segment)) {
                     release(segment);
@@ -111,9 +131,9 @@ final class HeldSegments {
 
     private void examine(Segment segment) throws IOException {
         try (DriveFile file = readErrors.openUnlessDamaged(segment.name())) {
-            if (file == null) {
+            if (file == null && segment.is(Flag.HELD)) {
                 unopenable.add(segment);
-            } else if (hasUnknownRecords(segment, file.size())) {
+            } else if (file != null && hasUnknownRecords(segment, file.size())) {
                 throw index.fail(new IndexException(segment.name() + " has records that have become readable"));
             }
         }
@@ -125,6 +145,12 @@ final class HeldSegments {
                 new BadBlockTolerantFile(directory.openUncached(segment.name()), segment.name(), readErrors)) {
             if (segment.is(Flag.UNRECOGNIZED)) {
                 return SegmentScan.firstSalt(stored, size).isPresent();
+            }
+            List<SegmentEntry> listed =
+                    segment.is(Flag.HELD) ? null : SegmentFooter.readFrom(stored, size, segment.salt());
+            if (listed != null && size - SegmentFooter.recordSize(listed.size()) == segment.end()) {
+                // The file has the footer with which it was indexed.
+                return false;
             }
             entries = SegmentScan.of(stored, size, segment.salt()).entries();
         }

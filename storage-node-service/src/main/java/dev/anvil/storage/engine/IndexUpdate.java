@@ -115,7 +115,7 @@ final class IndexUpdate {
         put(IndexKey.SEGMENT.of(segment.number()), NO_ROW);
     }
 
-    void addDeadRange(Segment segment, long from, long upTo) {
+    private void addDeadRange(Segment segment, long from, long upTo) {
         if (from < upTo) {
             deadRanges.add(new DeadRange(segment.number(), segment.salt(), from, upTo));
         }

@@ -39,8 +39,9 @@ import org.jspecify.annotations.Nullable;
  * missing file. The drive cannot tell these apart, so it keeps the shard, serves its intact units, and reports it as
  * damaged when it is asked. The repair or the sweep deletes it after consulting the catalogue.
  *
- * <p>A start discards only bytes that are no valid record and lie behind the last known sync of the last segment, where
- * a crash tears writes. Any other damage makes it {@linkplain HeldSegments hold} the segment.
+ * <p>For the same reason, a start {@linkplain HeldSegments holds} a segment with an invalid record, even if a torn write
+ * could explain it. It discards only the end of the last segment behind all record headers, which has zeros or the
+ * content of an earlier segment.
  */
 final class ShardIndexRecovery {
     private final DriveDirectory directory;
@@ -79,8 +80,8 @@ final class ShardIndexRecovery {
         index.load();
         int[] files = Arrays.stream(segmentNumbers).sorted().toArray();
         requireSameSegments(files);
-        List<Segment> heldBefore =
-                segments.all().stream().filter(segment -> segment.is(Flag.HELD)).toList();
+        List<Segment> recoveredBefore =
+                segments.all().stream().filter(held::needsExamination).toList();
         // The newest segment of the index may have further records.
         int first = Math.max(0, segments.all().size() - 1);
         int count = files.length - first;
@@ -89,7 +90,7 @@ final class ShardIndexRecovery {
             progress = new LoadProgress(rebuilding, (int) (100L * (i - first) / count));
             replay(files[i], i == files.length - 1);
         }
-        for (Segment segment : heldBefore) {
+        for (Segment segment : recoveredBefore) {
             held.resume(segment);
         }
         index.forEachIncomplete(shard -> {
@@ -165,7 +166,7 @@ final class ShardIndexRecovery {
                 damage.add(name + " has no readable header");
                 segment.set(Flag.DAMAGED, true);
             }
-            add(segment, listed, file.size() - SegmentFooter.recordSize(listed.size()));
+            addListed(segment, listed, file.size());
         }
     }
 
@@ -272,17 +273,54 @@ final class ShardIndexRecovery {
             damaged = !stored.isFullyReadable()
                     || (mayBeTorn
                             ? scan.hasLostSyncedBytes() || scan.end() < segment.indexedEnd()
-                            : scan.brokenBytes() > 0 || scan.end() < size);
+                            : scan.hasBrokenRecords() || scan.end() < size);
         }
         if (damaged) {
             damage.add(segment.name() + " has unreadable or corrupt areas");
+        } else if (scan.headersEnd() > size && extend(file, scan.headersEnd())) {
+            // The footer belongs behind the record that was cut off, which may have lacked only its padding.
+            scan(segment, file, mayBeTorn);
+            return;
+        }
+        if (damaged || scan.headersEnd() > size) {
             held.hold(segment);
             add(segment, scan.entries(), size);
-        } else {
-            add(segment, scan.entries(), scan.end());
-            if (mayBeTorn) {
-                finish(segment, file, scan.entries());
-            }
+            return;
+        }
+        if (scan.hasBrokenRecords()) {
+            // A crash is the likely cause, so no operator is alerted.
+            held.hold(segment);
+        } else if (segment.indexedEnd() < scan.end()) {
+            held.watch(segment);
+        }
+        add(segment, scan.entries(), scan.headersEnd());
+        if (mayBeTorn) {
+            finish(segment, file, scan.entries());
+        }
+    }
+
+    /** Returns false if the disk is full. */
+    private static boolean extend(DriveFile file, long size) throws IOException {
+        try {
+            file.write(size - 1, ByteBuffer.allocate(1));
+            file.sync();
+            return true;
+        } catch (DiskFullException _) {
+            return false;
+        }
+    }
+
+    /** A footer leaves out the broken records that a start has found. They may have been restored since. */
+    private void addListed(Segment segment, List<SegmentEntry> listed, long size) throws IOException {
+        long end = size - SegmentFooter.recordSize(listed.size());
+        long listedBytes = listed.stream().mapToLong(SegmentEntry::recordSize).sum();
+        if (RecordHeader.SIZE + listedBytes == end || segment.indexedEnd() == end) {
+            add(segment, listed, end);
+            return;
+        }
+        held.hold(segment);
+        try (ReadableFile stored = openStored(segment)) {
+            add(segment, SegmentScan.of(stored, end, segment.salt()).entries(), end);
         }
     }
 
@@ -291,25 +329,15 @@ final class ShardIndexRecovery {
         long indexed = segment.indexedEnd();
         require(indexed <= end, segment.number(), "has lost records at its end");
         segment.endAt(end);
+        boolean wipeDeleted = segment.number() >= wiped.value();
         Iterator<SegmentEntry> added =
                 entries.stream().filter(entry -> entry.offset() >= indexed).iterator();
         while (added.hasNext()) {
-            update(update -> update.takeFrom(added, entry -> {
-                skipTo(update, segment, entry.offset());
-                update.add(segment, entry, segment.number() >= wiped.value());
-            }));
+            update(update -> update.takeFrom(added, entry -> update.add(segment, entry, wipeDeleted)));
         }
         if (segment.indexedEnd() < end || segment.is(Flag.HELD)) {
-            update(update -> skipTo(update, segment, end));
+            update(update -> update.advance(segment, end));
         }
-    }
-
-    /** The bytes between the known records belong to torn ones or to an earlier use of the file, unless it is held. */
-    private static void skipTo(IndexUpdate update, Segment segment, long offset) {
-        if (!segment.is(Flag.HELD)) {
-            update.addDeadRange(segment, Math.max(RecordHeader.SIZE, segment.indexedEnd()), offset);
-        }
-        update.advance(segment, offset);
     }
 
     /** Writes the missing footer of the last segment. */

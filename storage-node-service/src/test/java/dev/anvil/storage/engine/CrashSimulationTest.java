@@ -407,7 +407,19 @@ class CrashSimulationTest {
             return Objects.requireNonNull(written.get(id));
         }
 
+        /** Acts as the sweep, and lets the week pass for which segments with torn records are held. */
+        private void releaseHeldSegments() {
+            var _ = drive.delete(drive.missing(fates.keySet()));
+            drive.commit();
+            now = now.plus(HeldSegments.HOLD_TIME);
+            for (int round = 0; round < 4 * ROUNDS_PER_RUN; round++) {
+                drive.maintain();
+            }
+            check();
+        }
+
         private void checkWiped() throws IOException {
+            releaseHeldSegments();
             while (drive.wipe()) {
                 if (random.nextInt(4) == 0) {
                     drive.maintain();

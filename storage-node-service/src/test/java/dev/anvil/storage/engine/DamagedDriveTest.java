@@ -134,6 +134,45 @@ class DamagedDriveTest {
         on.assertReadable(shards);
     }
 
+    /** No later record proves that the last commit was durable, so its damage looks like a torn write. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void damagedRecordOfTheLastCommitIsNotErased(int damaged) throws IOException {
+        Shard shard = shardOf(3);
+        byte[] intact = on.disk.content(FIRST);
+        on.disk.flipBit(FIRST, payloadOf(damaged));
+        byte[] before = on.disk.content(FIRST);
+
+        on.restart();
+        age(Duration.ofDays(30));
+
+        assertThat(on.disk.content(FIRST)).startsWith(before);
+        on.disk.overwrite(FIRST, 0, intact);
+        on.restart();
+        on.assertReadable(List.of(shard));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 3_000})
+    void betterCopyOfTheLastSegmentIsUsed(int remainingBytesOfLastRecord) throws IOException {
+        List<Shard> shards = on.fill(3, UNIT);
+        on.drive.close();
+        byte[] intact = on.disk.content(FIRST);
+        try (DriveFile file = on.disk.open(FIRST)) {
+            file.truncate(RecordHeader.SIZE + 2 * 4_096 + remainingBytesOfLastRecord);
+        }
+        on.restart();
+        Shard meanwhile = shardOf(20);
+        age(Duration.ofDays(6));
+        on.drive.close();
+
+        on.disk.overwrite(FIRST, 0, intact);
+        on.restart();
+
+        on.assertReadable(shards);
+        on.assertReadable(List.of(meanwhile));
+    }
+
     @Test
     void truncatedFileThatIsCompletedLaterIsNotDropped() throws IOException {
         List<Shard> shards = on.fill(20, UNIT);

@@ -47,7 +47,7 @@ public final class Segment {
     private volatile long end = RecordHeader.SIZE;
     private volatile long indexedEnd;
     private volatile long liveBytes;
-    private volatile long heldSinceSeconds;
+    private volatile long recoveredSeconds;
     private int flags;
     private double rank;
 
@@ -64,17 +64,17 @@ public final class Segment {
         segment.end = segment.indexedEnd;
         segment.liveBytes = row.getLong();
         segment.flags = row.get();
-        segment.heldSinceSeconds = row.hasRemaining() ? row.getLong() : 0;
+        segment.recoveredSeconds = row.hasRemaining() ? row.getLong() : 0;
         return segment;
     }
 
     public synchronized byte[] encode() {
-        ByteBuffer row = ByteBuffer.allocate((is(Flag.HELD) ? 4 : 3) * Long.BYTES + 1)
+        ByteBuffer row = ByteBuffer.allocate((recoveredSeconds != 0 ? 4 : 3) * Long.BYTES + 1)
                 .putLong(salt)
                 .putLong(indexedEnd)
                 .putLong(liveBytes)
                 .put((byte) (flags & ~Flag.EXHAUSTED.bit));
-        return (is(Flag.HELD) ? row.putLong(heldSinceSeconds) : row).array();
+        return (recoveredSeconds != 0 ? row.putLong(recoveredSeconds) : row).array();
     }
 
     public static String nameOf(int number) {
@@ -151,14 +151,13 @@ public final class Segment {
         flags = value ? flags | flag.bit : flags & ~flag.bit;
     }
 
-    public synchronized void hold(Instant now) {
-        heldSinceSeconds = now.getEpochSecond();
-        set(Flag.HELD, true);
-        set(Flag.DAMAGED, true);
+    /** Returns when a start had to scan this segment, or the epoch if none had. */
+    public Instant recoveredAt() {
+        return Instant.ofEpochSecond(recoveredSeconds);
     }
 
-    public Instant heldSince() {
-        return Instant.ofEpochSecond(heldSinceSeconds);
+    public synchronized void setRecoveredAt(Instant time) {
+        recoveredSeconds = time.getEpochSecond();
     }
 
     /** Returns whether none of the indexed records is needed any more. */

@@ -22,7 +22,7 @@ public final class SegmentScan {
 
     private final List<SegmentEntry> entries = new ArrayList<>();
     private long end = RecordHeader.SIZE;
-    private long brokenBytes;
+    private long headersEnd = RecordHeader.SIZE;
     private long firstGap = Long.MAX_VALUE;
     private long syncedEnd;
 
@@ -61,9 +61,14 @@ public final class SegmentScan {
         return end;
     }
 
-    /** Returns the number of corrupt bytes between intact records. */
-    public long brokenBytes() {
-        return brokenBytes;
+    /** Returns the end of the last record that has at least an intact header. It may lie beyond the end of the file. */
+    public long headersEnd() {
+        return headersEnd;
+    }
+
+    /** Returns whether there are invalid bytes before {@link #headersEnd()}. */
+    public boolean hasBrokenRecords() {
+        return firstGap != Long.MAX_VALUE || headersEnd > end;
     }
 
     /** A crash leaves gaps too, but only behind the last sync. */
@@ -85,8 +90,11 @@ public final class SegmentScan {
         if (header == null
                 || header.type() == RecordType.SEGMENT
                 || header.type() == RecordType.FOOTER
-                || header.length() > RecordLocation.MAX_SIZE - RecordHeader.SIZE
-                || position + header.recordSize() > fileSize) {
+                || header.length() > RecordLocation.MAX_SIZE - RecordHeader.SIZE) {
+            return 0;
+        }
+        headersEnd = Math.max(headersEnd, position + header.recordSize());
+        if (position + header.recordSize() > fileSize) {
             return 0;
         }
         load(position, header.recordSize());
@@ -102,7 +110,6 @@ public final class SegmentScan {
             firstGap = Math.min(firstGap, end);
         }
         syncedEnd = RecordHeader.syncedEndOf(window);
-        brokenBytes += position - end;
         end = position + header.recordSize();
         entries.add(SegmentEntry.of(header, position));
         return header.recordSize();
