@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -187,13 +189,13 @@ final class ShardIndexRecovery {
             holdUnrecognized(number, "has no readable record", held::hold);
             return;
         }
-        if (isLast) {
-            makeDurable(file);
-        }
         scan(adopt(number, salt.getAsLong()), file, false);
     }
 
-    /** A killed process leaves changes that are not durable, and the index must not be ahead of the log. */
+    /**
+     * A killed process leaves changes that are not durable, and the index must not be ahead of the log. That includes
+     * wiped records, which a scan does not find, but which a power failure would bring back.
+     */
     private static void makeDurable(DriveFile file) throws IOException {
         file.truncate(file.size());
         file.sync();
@@ -265,6 +267,7 @@ final class ShardIndexRecovery {
 
     /** @param mayBeTorn whether a crash can explain invalid bytes behind the last sync */
     private void scan(Segment segment, DriveFile file, boolean mayBeTorn) throws IOException {
+        makeDurable(file);
         long size = file.size();
         SegmentScan scan;
         boolean damaged;
@@ -319,9 +322,12 @@ final class ShardIndexRecovery {
             return;
         }
         held.hold(segment);
+        SortedMap<Long, SegmentEntry> byOffset = new TreeMap<>();
+        listed.forEach(entry -> byOffset.put(entry.offset(), entry));
         try (ReadableFile stored = openStored(segment)) {
-            add(segment, SegmentScan.of(stored, end, segment.salt()).entries(), end);
+            SegmentScan.of(stored, end, segment.salt()).entries().forEach(entry -> byOffset.put(entry.offset(), entry));
         }
+        add(segment, List.copyOf(byOffset.values()), end);
     }
 
     /** Adds those records of a segment that the index does not contain yet. */

@@ -53,7 +53,7 @@ class CrashSimulationTest {
     private static final DriveSettings SETTINGS =
             new DriveSettings(64 << 10, 4 << 10, 32 << 10, 0, 64, Duration.ofSeconds(30), 0.3, Duration.ofSeconds(1));
 
-    @SeededTest(regressions = 609879800)
+    @SeededTest(regressions = {67, 309, 609879800})
     void acknowledgedOperationsSurviveCrashes(long first) {
         Seed.simulate(first, RUNS, seed -> new Simulation(seed, 0).run());
     }
