@@ -15,6 +15,7 @@ import dev.anvil.metadata.v1.ShardPlacement;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -150,7 +151,9 @@ class GcWorkerIT {
 
     @Test
     void deregistersWhenItStops() {
-        await().until(() -> suite.announced.contains(Role.ROLE_GC_WORKER));
+        // A worker gives up a connection on which the first view is late, even if it has announced itself there.
+        await().until(() ->
+                !worker.getBean(MembershipLink.class).current().nodes().isEmpty());
 
         worker.close();
 
