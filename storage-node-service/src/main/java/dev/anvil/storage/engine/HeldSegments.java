@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The segments in which a start has found invalid records. Their unrecognized bytes may be records of live objects, and may
- * become readable again, for example after a cable was replaced or a better copy of the disk was made. Therefore a held
- * segment is neither compacted nor dropped, and only records that are known to be dead are wiped in it.
+ * The segments in which a start has found invalid records. Their unrecognized bytes may be records of live objects, and
+ * may become readable again, for example after a cable was replaced or a better copy of the disk was made. Therefore a
+ * held segment is neither compacted nor dropped, and only records that are known to be dead are wiped in it.
  *
  * <p>Each start reads the held segments again, and rebuilds the index only if one has records that the index lacks. A
  * segment is released to compaction after a week, if a last reading finds nothing new and the drive has no incomplete

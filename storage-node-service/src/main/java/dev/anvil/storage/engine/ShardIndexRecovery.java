@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
  * missing file. The drive cannot tell these apart, so it keeps the shard, serves its intact units, and reports it as
  * damaged when it is asked. The repair or the sweep deletes it after consulting the catalogue.
  *
- * <p>For the same reason, a start {@linkplain HeldSegments holds} a segment with an invalid record, even if a torn write
- * could explain it. It discards only the end of the last segment behind all record headers, which has zeros or the
- * content of an earlier segment.
+ * <p>For the same reason, a start {@linkplain HeldSegments holds} a segment with an invalid record, even if a torn
+ * write could explain it. It discards only the end of the last segment behind all record headers, which has zeros or
+ * the content of an earlier segment.
  */
 final class ShardIndexRecovery {
     private final DriveDirectory directory;
