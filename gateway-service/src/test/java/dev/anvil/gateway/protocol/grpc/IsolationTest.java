@@ -161,6 +161,8 @@ final class IsolationTest {
                         // Other fields name neither bucket nor key.
                     }
                 }
+            } else if (field.getName().equals("part_number")) {
+                request.setField(field, 1);
             } else if (field.getName().equals("metadata")) {
                 request.setField(field, naming(request.newBuilderForField(field).build()));
             }
