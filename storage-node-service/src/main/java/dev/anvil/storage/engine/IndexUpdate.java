@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /**
  * One atomic change of the index. These are the only rules by which records become rows: a running drive, the replay
@@ -53,7 +54,7 @@ final class IndexUpdate {
     void apply(LogEvent event) {
         switch (event) {
             case LogEvent.SegmentBegun(Segment segment) -> advance(segment, RecordHeader.SIZE);
-            case LogEvent.RecordAppended(Segment segment, SegmentEntry entry) -> add(segment, entry, true);
+            case LogEvent.RecordAppended(Segment segment, SegmentEntry entry) -> add(segment, entry, true, true);
         }
     }
 
@@ -61,12 +62,18 @@ final class IndexUpdate {
      * Adds the next record of the log. It replaces an earlier copy of itself.
      *
      * @param wipeDeleted false if the records that a deletion in this segment refers to are known to be wiped
+     * @param live false if the earlier copy stays, so that this record is dead from the start
      */
-    void add(Segment segment, SegmentEntry entry, boolean wipeDeleted) {
+    private void add(Segment segment, SegmentEntry entry, boolean wipeDeleted, boolean live) {
         ShardRecord record = ShardRecord.of(segment, entry);
         IndexedShard shard = shard(record.shard());
         replace(shard, ShardRecord.DELETION, 0, false);
-        replace(shard, record.slot(), record.location(), true);
+        if (live) {
+            replace(shard, record.slot(), record.location(), true);
+        } else {
+            shard.segmentsWithDeadRecords().add(segment.number());
+            addDeadRange(segment, entry.offset(), entry.end());
+        }
         if (entry.type() == RecordType.DELETE) {
             clear(shard, wipeDeleted);
             // Records in this segment cannot outlast this copy of the deletion.
@@ -79,6 +86,20 @@ final class IndexUpdate {
             shard.seal(units, entry.total());
         }
         advance(segment, entry.end());
+    }
+
+    /**
+     * Adds a record that a start has found. A unit that compaction has copied has two records if the original segment
+     * was put back, and the earlier one remains live if the later one is the worse copy.
+     *
+     * @param isBetter tests the location of the earlier record
+     */
+    void replay(Segment segment, SegmentEntry entry, boolean wipeDeleted, LongPredicate isBetter) {
+        ShardRecord record = ShardRecord.of(segment, entry);
+        IndexedShard shard = shard(record.shard());
+        long earlier = record.slot() < 0 ? 0 : shard.locationOf(record.slot());
+        boolean keepsEarlier = earlier != 0 && isBetter.test(earlier);
+        add(segment, entry, wipeDeleted, !keepsEarlier);
     }
 
     /** Notes that an incomplete shard has no writer, and stays until it is deleted. */

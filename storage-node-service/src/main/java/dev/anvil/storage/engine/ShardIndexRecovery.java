@@ -9,6 +9,7 @@ import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.storage.engine.segment.Segment.Flag;
@@ -16,6 +17,7 @@ import dev.anvil.storage.engine.segment.SegmentEntry;
 import dev.anvil.storage.engine.segment.SegmentFooter;
 import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * the content of an earlier segment.
  */
 final class ShardIndexRecovery {
+    /** An index that is lost or behind does not know which of the newest segments an earlier start has completed. */
+    private static final int MAX_WATCHED = 64;
+
     private final DriveDirectory directory;
     private final DriveId drive;
     private final SegmentTable segments;
@@ -56,6 +61,7 @@ final class ShardIndexRecovery {
     private final Consumer<LoadProgress> listener;
 
     private final List<String> damage = new ArrayList<>();
+    private boolean watchesListed;
     private LoadProgress progress = new LoadProgress(false, 0);
 
     ShardIndexRecovery(
@@ -89,6 +95,7 @@ final class ShardIndexRecovery {
         int count = files.length - first;
         boolean rebuilding = count > (segments.all().isEmpty() ? 1 : 2 * ShardIndex.CHECKPOINT_SEGMENTS);
         for (int i = first; i < files.length; i++) {
+            watchesListed = i >= files.length - MAX_WATCHED;
             progress = new LoadProgress(rebuilding, (int) (100L * (i - first) / count));
             replay(files[i], i == files.length - 1);
         }
@@ -318,6 +325,9 @@ final class ShardIndexRecovery {
         long end = size - SegmentFooter.recordSize(listed.size());
         long listedBytes = listed.stream().mapToLong(SegmentEntry::recordSize).sum();
         if (RecordHeader.SIZE + listedBytes == end || segment.indexedEnd() == end) {
+            if (watchesListed && segment.indexedEnd() < end) {
+                held.watch(segment);
+            }
             add(segment, listed, end);
             return;
         }
@@ -331,19 +341,51 @@ final class ShardIndexRecovery {
     }
 
     /** Adds those records of a segment that the index does not contain yet. */
-    private void add(Segment segment, List<SegmentEntry> entries, long end) {
+    private void add(Segment segment, List<SegmentEntry> entries, long end) throws IOException {
         long indexed = segment.indexedEnd();
         require(indexed <= end, segment.number(), "has lost records at its end");
         segment.endAt(end);
         boolean wipeDeleted = segment.number() >= wiped.value();
         Iterator<SegmentEntry> added =
                 entries.stream().filter(entry -> entry.offset() >= indexed).iterator();
-        while (added.hasNext()) {
-            update(update -> update.takeFrom(added, entry -> update.add(segment, entry, wipeDeleted)));
+        try {
+            while (added.hasNext()) {
+                update(update -> update.takeFrom(
+                        added,
+                        entry -> update.replay(
+                                segment, entry, wipeDeleted, earlier -> isBetterCopy(earlier, segment, entry))));
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
         if (segment.indexedEnd() < end || segment.is(Flag.HELD)) {
             update(update -> update.advance(segment, end));
         }
+    }
+
+    /** Every shard is written under a new id, so two records of one unit differ only if one of them is damaged. */
+    private boolean isBetterCopy(long earlier, Segment segment, SegmentEntry later) {
+        Segment original = segments.of(earlier);
+        RecordLocation location = RecordLocation.unpack(earlier);
+        try {
+            return original != segment
+                    && location.size() == later.recordSize()
+                    && !isIntact(segment, later.locationIn(segment))
+                    && isIntact(original, location);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isIntact(Segment segment, RecordLocation location) throws IOException {
+        ByteBuffer record = ByteBuffer.allocate(location.size());
+        try (ReadableFile stored = openStored(segment)) {
+            stored.read(location.offset(), record);
+        }
+        RecordHeader header = RecordHeader.decode(record.flip(), segment.salt(), location.offset());
+        return header != null
+                && RecordHeader.SIZE + header.length() <= record.remaining()
+                && header.matches(record.slice(RecordHeader.SIZE, header.length()));
     }
 
     /** Writes the missing footer of the last segment. */

@@ -15,12 +15,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A drive never makes damage worse: what is intact stays readable, and what is damaged may come back. */
@@ -153,8 +155,9 @@ class DamagedDriveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 100, 3_000})
-    void betterCopyOfTheLastSegmentIsUsed(int remainingBytesOfLastRecord) throws IOException {
+    @CsvSource({"0, false", "100, false", "3000, false", "0, true"})
+    void betterCopyOfTheLastSegmentIsUsed(int remainingBytesOfLastRecord, boolean rebuildsMeanwhile)
+            throws IOException {
         List<Shard> shards = on.fill(3, UNIT);
         on.drive.close();
         byte[] intact = on.disk.content(FIRST);
@@ -163,6 +166,7 @@ class DamagedDriveTest {
         }
         on.restart();
         Shard meanwhile = shardOf(20);
+        restart(rebuildsMeanwhile);
         age(Duration.ofDays(6));
         on.drive.close();
 
@@ -171,6 +175,46 @@ class DamagedDriveTest {
 
         on.assertReadable(shards);
         on.assertReadable(List.of(meanwhile));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {RecordHeader.SIZE + 10, 2_000})
+    void originalOfADamagedCopyIsUsedWhenItIsPutBack(int damagedByte) throws IOException {
+        List<Shard> shards = on.fill(15, UNIT);
+        on.restart();
+        byte[] original = on.disk.content(FIRST);
+        on.delete(shards.subList(1, 15));
+        age(Duration.ofDays(1));
+        Shard later = shardOf(20);
+        on.drive.close();
+        List<String> names = new ArrayList<>();
+        on.disk.forEachName(names::add);
+        assertThat(names).doesNotContain(FIRST);
+        flipBitOfUnit(names, shards.getFirst(), damagedByte);
+        try (DriveFile file = on.disk.create(FIRST)) {
+            file.write(0, ByteBuffer.wrap(original));
+            file.sync();
+        }
+
+        for (int start = 0; start < 3; start++) {
+            restart(start == 1);
+            age(Duration.ofDays(30));
+            on.assertReadable(List.of(shards.getFirst(), later));
+        }
+    }
+
+    /** @param position counted as if the record were the first of its segment */
+    private void flipBitOfUnit(List<String> files, Shard shard, int position) {
+        String unit = new String(shard.units().getFirst(), StandardCharsets.ISO_8859_1);
+        int flipped = 0;
+        for (String name : files) {
+            int payload = new String(on.disk.content(name), StandardCharsets.ISO_8859_1).indexOf(unit);
+            if (payload >= 0) {
+                on.disk.flipBit(name, payload - 2L * RecordHeader.SIZE + position);
+                flipped++;
+            }
+        }
+        assertThat(flipped).isOne();
     }
 
     @Test
