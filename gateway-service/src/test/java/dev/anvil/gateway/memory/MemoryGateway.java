@@ -196,7 +196,8 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
         context.registerBean(
-                Admission.class, () -> new Admission(withPlaces(64), 1_000, Duration.ofSeconds(10), MinRate.NONE));
+                Admission.class,
+                () -> new Admission(withPlaces(64), 1_000, Duration.ofSeconds(10), MinRate.NONE, System::nanoTime));
         context.registerBean(
                 EventTargets.class,
                 () -> new EventTargets(

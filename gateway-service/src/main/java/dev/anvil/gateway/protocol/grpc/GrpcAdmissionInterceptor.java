@@ -2,6 +2,8 @@ package dev.anvil.gateway.protocol.grpc;
 
 import com.google.protobuf.MessageLite;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.gateway.security.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.admission.Suspension;
@@ -95,9 +97,8 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
             this.requestBytes = requestBytes;
             SlowTransferDetector transfer = admission.transfer(SlowTransferDetector.Connection.NONE);
             try {
-                place = requestBytes > SMALL_REQUEST_BYTES
-                        ? admission.enterWithData(user, transfer)
-                        : admission.enter(user, transfer);
+                Demand demand = requestBytes > SMALL_REQUEST_BYTES ? Demand.REQUEST_WITH_DATA : Demand.REQUEST;
+                place = admission.enter(ClientIdentity.of(user), demand, transfer);
                 if (!Context.current().isCancelled()) {
                     ScopedValue.where(RUNNING, this).run(method);
                 }
@@ -121,7 +122,8 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
 
         @Override
         public void resume() {
-            place = admission.enter(user, admission.transfer(SlowTransferDetector.Connection.NONE));
+            place = admission.enter(
+                    ClientIdentity.of(user), Demand.WATCHER, admission.transfer(SlowTransferDetector.Connection.NONE));
         }
 
         @Override

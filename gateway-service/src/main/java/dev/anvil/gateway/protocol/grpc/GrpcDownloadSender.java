@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.runtime.request.RequestIdContext;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -64,7 +66,7 @@ final class GrpcDownloadSender {
     }
 
     private void get(ApiCaller caller, Download download) throws IOException {
-        try (Admission.Place _ = admission.enter(caller.user().id(), transfer)) {
+        try (Admission.Place _ = admission.enter(ClientIdentity.of(caller.user().id()), Demand.REQUEST, transfer)) {
             download.run();
         }
     }

@@ -4,6 +4,8 @@ import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.runtime.request.RequestIdContext;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -39,7 +41,8 @@ final class GrpcUploadStreamObserver implements StreamObserver<PutObjectRequest>
     }
 
     private PutObjectResponse put() throws IOException {
-        try (Admission.Place _ = admission.enter(caller.user().id(), chunks.transfer(), Admission.GRPC_UPLOAD)) {
+        try (Admission.Place _ =
+                admission.enter(ClientIdentity.of(caller.user().id()), Demand.GRPC_UPLOAD, chunks.transfer())) {
             ObjectMetadata metadata = chunks.begin();
             return upload.put(metadata, chunks);
         }

@@ -135,7 +135,8 @@ class HttpConfiguration {
     @Bean
     Admission requestAdmission(
             HttpSettings settings, ConcurrencyLimits limits, ClientMemory memory, MeterRegistry meters) {
-        Admission admission = new Admission(memory, limits.connections(), ADMISSION_TIMEOUT, settings.minRate());
+        Admission admission =
+                new Admission(memory, limits.connections(), ADMISSION_TIMEOUT, settings.minRate(), System::nanoTime);
         Gauge.builder("anvil.s3.requests.parked", admission, Admission::parked).register(meters);
         Gauge.builder("anvil.s3.requests.active", admission, Admission::placesInUse)
                 .register(meters);

@@ -9,6 +9,8 @@ import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.security.accesslog.IgnoredHeaders;
 import dev.anvil.gateway.security.accesslog.RecentRequest;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.admission.Suspension;
@@ -96,14 +98,11 @@ final class HttpRequestState implements AutoCloseable {
 
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */
     void awaitAdmission(Admission admission, Caller requester) {
-        boolean hasData = place != null;
+        Demand demand = place == null ? Demand.REQUEST : Demand.REQUEST_WITH_DATA;
         leave();
-        place = switch (requester) {
-            case Caller.Anonymous _ ->
-                hasData ? admission.enterAnonymouslyWithData(transfer) : admission.enterAnonymously(transfer);
-            case Caller.User user ->
-                hasData ? admission.enterWithData(user.id(), transfer) : admission.enter(user.id(), transfer);
-        };
+        ClientIdentity id =
+                requester instanceof Caller.User user ? ClientIdentity.of(user.id()) : ClientIdentity.ANONYMOUS;
+        place = admission.enter(id, demand, transfer);
         place.replace(readPermit);
         onAdmitted.run();
     }
@@ -112,7 +111,7 @@ final class HttpRequestState implements AutoCloseable {
     void awaitAdmissionAsUnverified(Admission admission) {
         leave();
         readPermit.release();
-        place = admission.enterUnverified(transfer);
+        place = admission.enter(ClientIdentity.UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer);
     }
 
     Suspension suspension(Admission admission, Caller requester) {
@@ -134,7 +133,7 @@ final class HttpRequestState implements AutoCloseable {
             public void resume() {
                 countSuspension();
                 leave();
-                place = admission.reenter(user.id(), transfer);
+                place = admission.enter(ClientIdentity.of(user.id()), Demand.WATCHER, transfer);
             }
         };
     }

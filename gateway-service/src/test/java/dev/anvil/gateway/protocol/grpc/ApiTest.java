@@ -56,6 +56,8 @@ import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.ShortPolicy;
@@ -281,8 +283,10 @@ final class ApiTest {
         GetObjectRequest.Builder cat =
                 GetObjectRequest.newBuilder().setBucketName("photos").setObjectKey("cat");
         UserId other = UserId.create();
-        Admission.Place one = admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE));
-        Admission.Place two = admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE), 2);
+        Admission.Place one = admission.enter(
+                ClientIdentity.of(other), Demand.REQUEST, admission.transfer(SlowTransferDetector.Connection.NONE));
+        Admission.Place two = admission.enter(
+                ClientIdentity.of(other), twoPermits(), admission.transfer(SlowTransferDetector.Connection.NONE));
         assertThatThrownBy(() -> put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("UNAVAILABLE");
         assertRefused(Status.Code.UNAVAILABLE, () -> get(cat));
@@ -301,7 +305,10 @@ final class ApiTest {
         ListRegionsRequest request = ListRegionsRequest.getDefaultInstance();
         api.regionEndpoint = "x".repeat(Admission.RESPONSE_BYTES_PER_PLACE);
 
-        try (var _ = admission.enter(UserId.create(), admission.transfer(SlowTransferDetector.Connection.NONE), 2)) {
+        try (var _ = admission.enter(
+                ClientIdentity.of(UserId.create()),
+                twoPermits(),
+                admission.transfer(SlowTransferDetector.Connection.NONE))) {
             assertRefused(Status.Code.UNAVAILABLE, () -> admin.listRegions(request));
         }
 
@@ -736,5 +743,9 @@ final class ApiTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         answers.forEachRemaining(answer -> bytes.writeBytes(answer.getChunk().toByteArray()));
         return bytes.toByteArray();
+    }
+
+    private static Demand twoPermits() {
+        return new Demand(2, Demand.Holding.REQUEST_DATA, null);
     }
 }

@@ -75,7 +75,8 @@ public final class MemoryApi implements AutoCloseable {
     public final Map<String, Credential> credentials = new HashMap<>();
     final AccessTokenCodec tokens =
             new AccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
-    final Admission admission = new Admission(withPlaces(3), 1_000, Duration.ofMillis(50), MinRate.NONE);
+    final Admission admission =
+            new Admission(withPlaces(3), 1_000, Duration.ofMillis(50), MinRate.NONE, System::nanoTime);
     public final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
     volatile String regionEndpoint = "";

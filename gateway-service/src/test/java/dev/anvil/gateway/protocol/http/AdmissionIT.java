@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.testkit.Level;
@@ -107,7 +109,8 @@ class AdmissionIT {
         Admission admission = gateway.admission();
         List<ReadPermit> all =
                 Stream.generate(ReadPermit::new).limit(ReadPermit.PER_USER).toList();
-        try (var place = admission.enterAnonymously(admission.transfer(SlowTransferDetector.Connection.NONE))) {
+        try (var place = admission.enter(
+                ClientIdentity.ANONYMOUS, Demand.REQUEST, admission.transfer(SlowTransferDetector.Connection.NONE))) {
             all.forEach(place::replace);
             all.forEach(ReadPermit::acquire);
 

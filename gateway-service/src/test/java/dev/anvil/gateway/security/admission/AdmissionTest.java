@@ -31,6 +31,8 @@ class AdmissionTest {
     private static final TenantId TENANT = new TenantId(new UUID(0, 1));
     private static final TenantId OTHER_TENANT = new TenantId(new UUID(0, 2));
     private static final TenantId THIRD_TENANT = new TenantId(new UUID(0, 3));
+    private static final ClientIdentity ANONYMOUS = ClientIdentity.ANONYMOUS;
+    private static final ClientIdentity UNVERIFIED = ClientIdentity.UNVERIFIED;
     private static final Duration SHORT = Duration.ofMillis(40);
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -63,11 +65,12 @@ class AdmissionTest {
     }
 
     private Upload upload(Admission admission, UserId user) {
-        return new Upload(transfer -> admission.enter(user, transfer));
+        return new Upload(as(ClientIdentity.of(user), admission));
     }
 
     private Admission.Place enter(Admission admission, UserId user, int count) {
-        return admission.enter(user, transfer(), count);
+        Demand.Holding holding = count > 1 ? Demand.Holding.REQUEST_DATA : Demand.Holding.NOTHING;
+        return admission.enter(ClientIdentity.of(user), new Demand(count, holding, null), transfer());
     }
 
     /** Returns when the request waits. */
@@ -89,7 +92,7 @@ class AdmissionTest {
 
     @Test
     void refusesARequestWhenAllPlacesAreTaken() {
-        Admission admission = new Admission(withPlaces(3), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(3), 1_000, SHORT);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 2);
         assertThat(admission.placesInUse()).isEqualTo(3);
@@ -105,7 +108,7 @@ class AdmissionTest {
 
     @Test
     void lastPlacesAreReservedForUsersWithFewPlaces() {
-        Admission admission = new Admission(withPlaces(8), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(8), 1_000, SHORT);
         for (int i = 0; i < 7; i++) {
             enter(admission, USER, 1);
         }
@@ -117,7 +120,7 @@ class AdmissionTest {
     /** Otherwise a request that waits for a second place would block the first one for all others. */
     @Test
     void requestThatNeedsTwoPlacesIsAdmittedToTheLastOne() {
-        Admission admission = new Admission(withPlaces(2), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(2), 1_000, SHORT);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 2);
         assertSlowDown(() -> enter(admission, USER, 1));
@@ -132,7 +135,7 @@ class AdmissionTest {
         Admission admission = forQueries(8, 1, LONG);
         Admission.Place request = enter(admission, USER, 1);
         Admission.Place other = enter(admission, OTHER, 1);
-        Thread query = Thread.ofVirtual().start(() -> admission.enterQuery(USER, TENANT));
+        Thread query = Thread.ofVirtual().start(() -> enterQuery(admission, USER, TENANT));
         while (query.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
@@ -148,12 +151,12 @@ class AdmissionTest {
     void aQueryDoesNotWaitBehindRequestsThatHaveReachedTheirOwnLimit() {
         Admission admission = forQueries(16, 1, LONG);
         for (int i = 0; i < 8; i++) {
-            admission.enterAnonymously(transfer());
+            admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
         }
-        Thread stranger = Thread.ofVirtual().start(() -> admission.enterAnonymously(transfer()));
+        Thread stranger = Thread.ofVirtual().start(() -> admission.enter(ANONYMOUS, Demand.REQUEST, transfer()));
         await().until(() -> admission.waiting() == 1);
 
-        admission.enterQuery(USER, TENANT);
+        enterQuery(admission, USER, TENANT);
 
         assertThat(admission.waiting()).isEqualTo(1);
         stranger.interrupt();
@@ -161,27 +164,27 @@ class AdmissionTest {
 
     @Test
     void unverifiedRequestsTakeNoPlaceOfAnonymousOnes() {
-        Admission admission = new Admission(withPlaces(16), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(16), 1_000, SHORT);
         for (int i = 0; i < 4; i++) {
-            admission.enterUnverified(transfer());
+            admission.enter(UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer());
         }
-        assertSlowDown(() -> admission.enterUnverified(transfer()));
+        assertSlowDown(() -> admission.enter(UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer()));
         for (int i = 0; i < 8; i++) {
-            admission.enterAnonymously(transfer());
+            admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
         }
         assertThat(admission.placesInUse()).isEqualTo(12);
     }
 
     @Test
     void unverifiedRequestsAtTheirLimitEndOnlyEachOther() {
-        Admission admission = new Admission(withPlaces(16), 1_000, SHORT, MinRate.NONE);
-        List<Upload> visitors = Stream.generate(() -> new Upload(admission::enterAnonymously).receives(1, 10))
+        Admission admission = admission(withPlaces(16), 1_000, SHORT);
+        List<Upload> visitors = Stream.generate(() -> new Upload(as(ANONYMOUS, admission)).receives(1, 10))
                 .limit(8)
                 .toList();
-        Upload form = new Upload(admission::enterUnverified).receives(1, 2);
+        Upload form = new Upload(as(UNVERIFIED, admission)).receives(1, 2);
 
-        admission.enterUnverified(transfer());
-        assertSlowDown(() -> admission.enterUnverified(transfer()));
+        admission.enter(UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer());
+        assertSlowDown(() -> admission.enter(UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer()));
 
         assertThat(form.transfer.isEvicted()).isTrue();
         assertThat(visitors).noneMatch(visitor -> visitor.transfer.isEvicted());
@@ -189,7 +192,7 @@ class AdmissionTest {
 
     @Test
     void aLargeResponseTakesFurtherPlacesUntilItsRequestEnds() {
-        Admission admission = new Admission(withPlaces(8), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(8), 1_000, SHORT);
         try (Admission.Place place = enter(admission, USER, 1)) {
             place.reserveForResponse(RESPONSE_BYTES_PER_PLACE);
             assertThat(admission.placesInUse()).isEqualTo(1);
@@ -202,7 +205,7 @@ class AdmissionTest {
 
     @Test
     void largeResponsesWaitNeitherForEachOtherNorBehindNewRequests() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(2), 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(withPlaces(2), 1_000, LONG);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 1);
         Thread newRequest = waiting(admission, USER, () -> {});
@@ -220,7 +223,7 @@ class AdmissionTest {
 
     @Test
     void aCancelledCallStopsWaiting() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(1), 1_000, Duration.ofDays(1), MinRate.NONE);
+        Admission admission = admission(withPlaces(1), 1_000, Duration.ofDays(1));
         enter(admission, USER, 1);
         Context.CancellableContext call = Context.ROOT.withCancellation();
         Thread thread = Thread.ofVirtual().start(call.wrap(() -> assertSlowDown(() -> enter(admission, USER, 1))));
@@ -237,28 +240,28 @@ class AdmissionTest {
         Admission admission = forQueries(8, 1, SHORT);
         enter(admission, USER, 1);
         enter(admission, OTHER, 1);
-        assertSlowDown(() -> admission.enterQuery(USER, TENANT));
+        assertSlowDown(() -> enterQuery(admission, USER, TENANT));
         assertThat(admission.placesInUse()).isEqualTo(2);
     }
 
     @Test
     void onlyRequestsThatKeepDataCountForTheLimitOfWaitingUploads() {
-        Admission admission = new Admission(withPlaces(2), 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(withPlaces(2), 1_000, LONG);
         enter(admission, USER, 2);
         List<Thread> waiters = List.of(
                 waiting(admission, USER, () -> {}),
                 waiting(admission, USER, () -> {}),
-                waiting(admission, USER, Admission.GRPC_UPLOAD, () -> {}),
-                waiting(admission, USER, Admission.GRPC_UPLOAD, () -> {}));
+                waiting(admission, USER, Demand.GRPC_UPLOAD.permits(), () -> {}),
+                waiting(admission, USER, Demand.GRPC_UPLOAD.permits(), () -> {}));
         assertThat(admission.waiting()).isEqualTo(4);
-        assertSlowDown(() -> enter(admission, USER, Admission.GRPC_UPLOAD));
+        assertSlowDown(() -> enter(admission, USER, Demand.GRPC_UPLOAD.permits()));
         assertThat(admission.waiting()).isEqualTo(4);
         waiters.forEach(Thread::interrupt);
     }
 
     @Test
     void waitingRequestGetsThePlaceThatBecomesFree() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(1), 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(withPlaces(1), 1_000, LONG);
         Admission.Place first = enter(admission, USER, 1);
         assertThat(admission.waiting()).isZero();
         Thread waiting = waiting(admission, USER, () -> {});
@@ -271,7 +274,7 @@ class AdmissionTest {
 
     @Test
     void freePlaceGoesToTheUserWithTheFewestPlaces() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(3), 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(withPlaces(3), 1_000, LONG);
         Admission.Place first = enter(admission, USER, 1);
         Admission.Place second = enter(admission, USER, 1);
         enter(admission, USER, 1);
@@ -288,7 +291,7 @@ class AdmissionTest {
 
     @Test
     void amongUsersWithEquallyManyPlacesTheFirstToWaitIsServed() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(1), 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(withPlaces(1), 1_000, LONG);
         Admission.Place only = enter(admission, USER, 1);
         List<UserId> users = Stream.generate(UserId::create).limit(8).toList();
         List<Thread> threads = new ArrayList<>();
@@ -304,32 +307,32 @@ class AdmissionTest {
 
     @Test
     void anonymousRequestsLeaveHalfOfThePlaces() {
-        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
-        admission.enterAnonymously(transfer());
-        Admission.Place second = admission.enterAnonymously(transfer());
-        assertSlowDown(() -> admission.enterAnonymously(transfer()));
+        Admission admission = admission(withPlaces(4), 1_000, SHORT);
+        admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
+        Admission.Place second = admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
+        assertSlowDown(() -> admission.enter(ANONYMOUS, Demand.REQUEST, transfer()));
         enter(admission, USER, 2);
         second.close();
-        admission.enterAnonymously(transfer());
+        admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
         assertThat(admission.placesInUse()).isEqualTo(4);
     }
 
     @Test
     void slowestAnonymousTransferIsEndedBeforeSignedOnes() {
-        Admission admission = new Admission(withPlaces(2), 1_000, SHORT, MinRate.NONE);
-        Upload anonymous = new Upload(admission::enterAnonymously).receives(100, 10);
+        Admission admission = admission(withPlaces(2), 1_000, SHORT);
+        Upload anonymous = new Upload(as(ANONYMOUS, admission)).receives(100, 10);
         Upload signed = upload(admission, USER).receives(10, 10);
         enter(admission, USER, 1);
         assertThat(anonymous.transfer.isEvicted()).isTrue();
         assertThat(signed.transfer.isEvicted()).isFalse();
         // Anonymous requests end no signed ones.
-        assertSlowDown(() -> admission.enterAnonymously(transfer()));
+        assertSlowDown(() -> admission.enter(ANONYMOUS, Demand.REQUEST, transfer()));
         assertThat(signed.transfer.isEvicted()).isFalse();
     }
 
     @Test
     void slowestSignedTransferIsEndedIfAllPlacesAreTaken() {
-        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(4), 1_000, SHORT);
         Upload slow = upload(admission, USER).receives(1_000, 10);
         Upload slowest = upload(admission, USER).receives(10, 10);
         Upload mobile = upload(admission, OTHER).receives(500_000, 10);
@@ -346,8 +349,42 @@ class AdmissionTest {
     }
 
     @Test
+    void aSearchLooksAtALimitedNumberOfTransfersAndTheNextOneContinues() {
+        int transfers = 3 * EvictionRule.MAX_SEARCHED;
+        var scheduler = new AdmissionScheduler(withPlaces(transfers), 1_000, 1, nanos::get);
+        List<Ticket> tickets = Stream.generate(
+                        () -> scheduler.ledger().open(ClientIdentity.of(UserId.create()), Demand.REQUEST, transfer()))
+                .limit(transfers + 1)
+                .toList();
+        tickets.forEach(ticket -> scheduler.request(ticket, Demand.Holding.NOTHING));
+        SlowTransferDetector stalled = tickets.get(transfers - 1).transfer;
+        stalled.startWait();
+        nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+        scheduler.check(tickets.getLast());
+        scheduler.check(tickets.getLast());
+        assertThat(stalled.isEvicted()).isFalse();
+        scheduler.check(tickets.getLast());
+        assertThat(stalled.isEvicted()).isTrue();
+    }
+
+    @Test
+    void aGatewayThatReleasesNoPlaceForFiveSecondsHasAProblem() {
+        Admission admission = admission(withPlaces(1), 1_000, SHORT);
+        Admission.Place only = enter(admission, USER, 1);
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
+        assertThat(admission.problem()).isEmpty();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+        assertThat(admission.problem()).isPresent();
+        only.close();
+        enter(admission, OTHER, 1);
+        assertThat(admission.problem()).isEmpty();
+    }
+
+    @Test
     void noTransferIsEndedWhileThereAreFreePlaces() {
-        Admission admission = new Admission(withPlaces(3), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(3), 1_000, SHORT);
         Upload slow = upload(admission, USER).receives(1, 50);
         enter(admission, OTHER, 2);
         assertThat(slow.transfer.isEvicted()).isFalse();
@@ -355,7 +392,7 @@ class AdmissionTest {
 
     @Test
     void healthyTransfersAreNotEndedForOtherUsers() {
-        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(4), 1_000, SHORT);
         List<Upload> uploads = Stream.generate(() -> upload(admission, USER).receives(500_000, 10))
                 .limit(4)
                 .toList();
@@ -368,7 +405,7 @@ class AdmissionTest {
     @Test
     void aParkedTransferCostsWhatItHoldsAndIsNeverRefused() throws InterruptedException {
         ClientMemory memory = withPlaces(1);
-        Admission admission = new Admission(memory, 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(memory, 1_000, SHORT);
         Upload paused = upload(admission, USER);
         assertThat(paused.place.park(1_000)).isTrue();
         assertThat(memory.usedBytes()).isEqualTo(1_000);
@@ -389,7 +426,7 @@ class AdmissionTest {
     @Test
     void aCrowdOfOneUserLeavesRoomAndPlaces() {
         ClientMemory memory = new ClientMemory(120 << 20, 4, 20);
-        Admission admission = new Admission(memory, 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(memory, 1_000, SHORT);
         List<Upload> crowd = fillRoom(admission);
 
         assertThat(crowd).hasSizeBetween(80, 100).noneMatch(upload -> upload.transfer.isEvicted());
@@ -406,7 +443,7 @@ class AdmissionTest {
 
     @Test
     void aPausedTransferIsEndedOnlyIfThereIsNoRoom() {
-        Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Upload paused = upload(admission, USER);
         assertThat(paused.place.park(1 << 20)).isTrue();
         paused.receives(0, 600);
@@ -420,18 +457,18 @@ class AdmissionTest {
 
     @Test
     void aStalledTransferMakesRoomForOneThatHasToBeParked() {
-        Admission admission = new Admission(withPlaces(4), 3, SHORT, MinRate.NONE);
-        Upload stalled = new Upload(admission::enterAnonymously, 2);
+        Admission admission = admission(withPlaces(4), 3, SHORT);
+        Upload stalled = new Upload(as(ANONYMOUS, admission), 2);
         assertThat(stalled.receives(0, 600).place.park(0)).isTrue();
 
-        assertThat(parkAll(admission::enterAnonymously, 2) + parkAll(admission::enterAnonymously, 2))
+        assertThat(parkAll(as(ANONYMOUS, admission), 2) + parkAll(as(ANONYMOUS, admission), 2))
                 .isOne();
         assertThat(stalled.transfer.isEvicted()).isTrue();
     }
 
     @Test
     void aLongLineDelaysTheReadingOnlyOnConnectionsOfItsUser() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(4), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(4), 1_000, SHORT);
         Admission.Place own = enter(admission, USER, 1);
         Admission.Place other = enter(admission, OTHER, 1);
         List<ReadPermit> line = Stream.generate(() -> connectionOf(own))
@@ -467,18 +504,18 @@ class AdmissionTest {
 
     @Test
     void aFullPortDoesNotEndThePausedTransfersOfTheOther() {
-        Admission admission = new Admission(withPlaces(4), 3, SHORT, MinRate.NONE);
-        Upload paused = new Upload(admission::enterAnonymously, 1);
+        Admission admission = admission(withPlaces(4), 3, SHORT);
+        Upload paused = new Upload(as(ANONYMOUS, admission), 1);
         assertThat(paused.receives(0, 600).place.park(0)).isTrue();
 
-        assertThat(parkAll(admission::enterAnonymously, 2)).isOne();
+        assertThat(parkAll(as(ANONYMOUS, admission), 2)).isOne();
         assertThat(paused.transfer.isEvicted()).isFalse();
     }
 
     @Test
     void aCrowdDoesNotEndThePausedTransfersOfOthers() {
-        Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
-        List<Upload> paused = List.of(upload(admission, OTHER), new Upload(admission::enterAnonymously));
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
+        List<Upload> paused = List.of(upload(admission, OTHER), new Upload(as(ANONYMOUS, admission)));
         assertThat(paused).allMatch(upload -> upload.receives(0, 600).place.park(1 << 20));
 
         fillRoom(admission);
@@ -488,19 +525,19 @@ class AdmissionTest {
 
     @Test
     void aCrowdLeavesConnectionsToOtherUsersAndTheOtherPort() {
-        Admission admission = new Admission(withPlaces(4), 3_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(4), 3_000, SHORT);
 
-        assertThat(parkAll(admission::enterAnonymously, 30)).isBetween(25, 33);
-        assertThat(parkAll(admission::enterAnonymously, 1)).isBetween(750, 900);
-        assertThat(parkAll(transfer -> admission.enter(USER, transfer), 1)).isGreaterThan(100);
-        assertThat(parkAll(transfer -> admission.enter(OTHER, transfer), 1)).isPositive();
+        assertThat(parkAll(as(ANONYMOUS, admission), 30)).isBetween(25, 33);
+        assertThat(parkAll(as(ANONYMOUS, admission), 1)).isBetween(750, 900);
+        assertThat(parkAll(as(ClientIdentity.of(USER), admission), 1)).isGreaterThan(100);
+        assertThat(parkAll(as(ClientIdentity.of(OTHER), admission), 1)).isPositive();
     }
 
     @Test
     void aLargeGatewayDoesNotParkMoreUploadsThanDrivesAccept() {
-        Admission admission = new Admission(withPlaces(4), 600_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(4), 600_000, SHORT);
 
-        assertThat(parkAll(transfer -> admission.enter(USER, transfer), 1)).isBetween(3_000, 4_096);
+        assertThat(parkAll(as(ClientIdentity.of(USER), admission), 1)).isBetween(3_000, 4_096);
     }
 
     /** Returns how many transfers without buffers can be parked. */
@@ -516,7 +553,7 @@ class AdmissionTest {
 
     @Test
     void aNewRequestDoesNotWaitBehindAllTransfersThatContinue() throws InterruptedException {
-        Admission admission = new Admission(withPlaces(1), 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(withPlaces(1), 1_000, LONG);
         List<Thread> crowd = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             Admission.Place place = enter(admission, USER, 1);
@@ -546,7 +583,7 @@ class AdmissionTest {
 
     @Test
     void aCrowdCostsOtherUsersTheirLargeBuffersOnlyIfTheyFormOneToo() {
-        Admission admission = new Admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Admission.Place inCrowd = fillRoom(admission).getLast().place;
         Admission.Place other = enter(admission, OTHER, 1);
         assertThat(List.of(inCrowd.isCrowded(), inCrowd.isCrowdedByUploads())).containsOnly(true);
@@ -566,12 +603,15 @@ class AdmissionTest {
     @Test
     void aBurstOfQueuedRequestsLeavesATransferItsRoom() {
         ClientMemory memory = new ClientMemory(120 << 20, 1, 1);
-        Admission admission = new Admission(memory, 1_000, LONG, MinRate.NONE);
+        Admission admission = admission(memory, 1_000, LONG);
         Admission.Place transfer = enter(admission, USER, 1);
         ConnectionCost burst = new ConnectionCost(memory.roomBytes(), 1);
         memory.charge(burst.bytes());
         var queued = CompletableFuture.supplyAsync(
-                () -> admission.enter(OTHER, admission.transfer(SlowTransferDetector.Connection.NONE, burst)),
+                () -> admission.enter(
+                        ClientIdentity.of(OTHER),
+                        Demand.REQUEST,
+                        admission.transfer(SlowTransferDetector.Connection.NONE, burst)),
                 Thread::startVirtualThread);
         await().until(() -> admission.waiting() == 1);
 
@@ -653,7 +693,7 @@ class AdmissionTest {
 
     @Test
     void waitingTransferThatReportsProgressIsNotSlow() {
-        Admission admission = new Admission(withPlaces(1), 1_000, SHORT, MinRate.NONE);
+        Admission admission = admission(withPlaces(1), 1_000, SHORT);
         Upload upload = upload(admission, USER);
         upload.transfer.startWait();
         for (int second = 0; second < 20; second++) {
@@ -667,39 +707,39 @@ class AdmissionTest {
     @Test
     void aTenantCanRunHalfOfTheQueries() {
         var admission = forQueries(100, 5, SHORT);
-        admission.enterQuery(USER, TENANT);
-        var second = admission.enterQuery(USER, TENANT);
-        assertSlowDown(() -> admission.enterQuery(UserId.create(), TENANT));
-        admission.enterQuery(OTHER, OTHER_TENANT);
-        admission.enterQuery(OTHER, OTHER_TENANT);
-        assertSlowDown(() -> admission.enterQuery(OTHER, OTHER_TENANT));
+        enterQuery(admission, USER, TENANT);
+        var second = enterQuery(admission, USER, TENANT);
+        assertSlowDown(() -> enterQuery(admission, UserId.create(), TENANT));
+        enterQuery(admission, OTHER, OTHER_TENANT);
+        enterQuery(admission, OTHER, OTHER_TENANT);
+        assertSlowDown(() -> enterQuery(admission, OTHER, OTHER_TENANT));
         second.close();
-        admission.enterQuery(USER, TENANT);
-        admission.enterQuery(UserId.create(), THIRD_TENANT);
-        assertSlowDown(() -> admission.enterQuery(UserId.create(), THIRD_TENANT));
+        enterQuery(admission, USER, TENANT);
+        enterQuery(admission, UserId.create(), THIRD_TENANT);
+        assertSlowDown(() -> enterQuery(admission, UserId.create(), THIRD_TENANT));
     }
 
     @Test
     void aTenantCanRunTheOnlyQuery() {
         var admission = forQueries(100, 1, SHORT);
-        var place = admission.enterQuery(USER, TENANT);
-        assertSlowDown(() -> admission.enterQuery(OTHER, OTHER_TENANT));
+        var place = enterQuery(admission, USER, TENANT);
+        assertSlowDown(() -> enterQuery(admission, OTHER, OTHER_TENANT));
         place.close();
-        admission.enterQuery(OTHER, OTHER_TENANT);
+        enterQuery(admission, OTHER, OTHER_TENANT);
     }
 
     @Test
     void theTenantWithTheFewestQueriesStartsWhenAQueryEnds() {
         var admission = forQueries(100, 4, LONG);
-        var ending = admission.enterQuery(USER, TENANT);
-        admission.enterQuery(USER, TENANT);
-        admission.enterQuery(OTHER, OTHER_TENANT);
-        admission.enterQuery(OTHER, OTHER_TENANT);
+        var ending = enterQuery(admission, USER, TENANT);
+        enterQuery(admission, USER, TENANT);
+        enterQuery(admission, OTHER, OTHER_TENANT);
+        enterQuery(admission, OTHER, OTHER_TENANT);
         var earlier =
-                CompletableFuture.supplyAsync(() -> admission.enterQuery(USER, TENANT), Thread::startVirtualThread);
+                CompletableFuture.supplyAsync(() -> enterQuery(admission, USER, TENANT), Thread::startVirtualThread);
         await().until(() -> admission.waiting() == 1);
         var later = CompletableFuture.supplyAsync(
-                () -> admission.enterQuery(UserId.create(), THIRD_TENANT), Thread::startVirtualThread);
+                () -> enterQuery(admission, UserId.create(), THIRD_TENANT), Thread::startVirtualThread);
         await().until(() -> admission.waiting() == 2);
 
         ending.close();
@@ -714,14 +754,25 @@ class AdmissionTest {
     void anUserWithAQueryLeavesTheReservedPlacesToOthers() {
         var admission = forQueries(8, 1, SHORT);
         enter(admission, USER, 1);
-        admission.enterQuery(USER, TENANT);
+        enterQuery(admission, USER, TENANT);
         assertSlowDown(() -> enter(admission, USER, 1));
         enter(admission, OTHER, 1);
     }
 
-    private static Admission forQueries(int places, int queries, Duration timeout) {
-        return new Admission(
-                withPlaces(places), 1_000, timeout, MinRate.NONE, new Admission.QueryLimits(queries, 6, timeout));
+    private Admission admission(ClientMemory memory, int maxConnections, Duration timeout) {
+        return new Admission(memory, maxConnections, timeout, MinRate.NONE, nanos::get);
+    }
+
+    private Admission.Place enterQuery(Admission admission, UserId user, TenantId tenant) {
+        return admission.enter(ClientIdentity.of(user), new Demand(6, Demand.Holding.NOTHING, tenant), transfer());
+    }
+
+    private static Function<SlowTransferDetector, Admission.Place> as(ClientIdentity client, Admission admission) {
+        return transfer -> admission.enter(client, Demand.REQUEST, transfer);
+    }
+
+    private Admission forQueries(int places, int queries, Duration timeout) {
+        return new Admission(withPlaces(places), 1_000, timeout, MinRate.NONE, nanos::get, queries);
     }
 
     private SlowTransferDetector transfer() {

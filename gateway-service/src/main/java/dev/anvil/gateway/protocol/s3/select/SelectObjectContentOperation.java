@@ -14,6 +14,9 @@ import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.gateway.protocol.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.protocol.s3.object.ObjectLookup;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.Demand;
+import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
@@ -59,7 +62,9 @@ final class SelectObjectContentOperation implements S3OperationProvider {
         S3Response response = EncryptionHeaders.addTo(
                 S3Response.ok(), version.attributes().protection().encryption(), context.headers());
         return response.stream(S3Response.UNKNOWN_LENGTH, out -> {
-            try (var _ = admission.enterQuery(caller.id(), caller.tenant().id())) {
+            SlowTransferDetector transfer = admission.transfer(SlowTransferDetector.Connection.NONE);
+            try (var _ = admission.enter(
+                    ClientIdentity.of(caller.id()), Demand.query(caller.tenant().id()), transfer)) {
                 QueryRunner.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());

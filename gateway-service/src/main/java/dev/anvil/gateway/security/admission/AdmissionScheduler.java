@@ -1,0 +1,206 @@
+package dev.anvil.gateway.security.admission;
+
+import dev.anvil.gateway.security.admission.Demand.Holding;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves each {@link Ticket} between its states, as the ledger, the queues and the rule for eviction decide. It never
+ * blocks and has no thread, so a simulation can replay it from a seed. Not thread-safe.
+ */
+final class AdmissionScheduler {
+    /** The timeout of a queued request consists of this many intervals. */
+    static final int INTERVALS = 20;
+
+    /** The maximum number of transfers that are ended for one new request. */
+    private static final int MAX_EVICTIONS = 4;
+
+    /** A transfer that has begun may use twice the room at which a new one is refused. */
+    private static final int TOLERANCE_AT_START = 1;
+
+    private static final int TOLERANCE_LATER = 2;
+
+    private final ConnectionLedger connections;
+    private final MemoryLedger ledger;
+    private final FairQueue requests;
+    private final FairQueue queries;
+    private final EvictionRule eviction = new EvictionRule();
+    private final Predicate<Ticket> mayRun;
+    private final LongSupplier clock;
+
+    /** When the first request found all permits in use, or null if a permit was released since. */
+    private @Nullable Long fullSinceNanos;
+
+    AdmissionScheduler(ClientMemory memory, int maxConnections, int maxQueries, LongSupplier clock) {
+        this.connections = new ConnectionLedger(maxConnections);
+        this.ledger = new MemoryLedger(memory, connections, maxQueries);
+        this.requests = new FairQueue(ticket -> ticket.share, ticket -> ticket.share.permits);
+        this.queries = new FairQueue(ticket -> ticket.queryTenant, ledger::queriesOfTenant);
+        this.mayRun = ledger::mayRun;
+        this.clock = clock;
+    }
+
+    MemoryLedger ledger() {
+        return ledger;
+    }
+
+    int queued() {
+        return requests.size() + queries.size();
+    }
+
+    /** Returns for how long all permits have been in use without a release, while requests were waiting. */
+    Duration stuckFor() {
+        return fullSinceNanos == null || ledger.free() > 0
+                ? Duration.ZERO
+                : Duration.ofNanos(clock.getAsLong() - fullSinceNanos);
+    }
+
+    /**
+     * Asks for the permits of a new or parked request, or for one further permit of a running request. Afterwards the
+     * ticket is granted or queued. If it is neither, its queue is full.
+     */
+    void request(Ticket ticket, Holding holding) {
+        ticket.holding = holding;
+        ticket.granted = false;
+        ticket.checks = 0;
+        ticket.evictions = 0;
+        // The number of permits may have grown, and queued requests come first.
+        grantQueued();
+        if (ledger.mayRun(ticket)) {
+            grant(ticket);
+            // A transfer that was parked has released bytes, which can add permits.
+            grantQueued();
+        } else if (ledger.mayQueue(ticket)) {
+            queueOf(ticket).add(ticket);
+            ledger.countQueued(ticket, 1);
+        }
+    }
+
+    /**
+     * Must be called for a queued ticket at the start of each interval. Refuses the request after the last interval,
+     * unless it is a parked transfer. Until then, ends stalled transfers for it.
+     */
+    void check(Ticket ticket) {
+        grantQueued();
+        if (ticket.checks >= INTERVALS && !ticket.parked) {
+            refuse(ticket);
+        }
+        boolean isFirstCheck = ticket.checks++ == 0;
+        if (!ticket.queued || ticket.isQuery()) {
+            return;
+        }
+        if (fullSinceNanos == null && ledger.free() <= 0) {
+            fullSinceNanos = clock.getAsLong();
+        }
+        // In a long queue, the requests that wait already search often enough.
+        boolean searches = !isFirstCheck || queued() <= ledger.limit();
+        if (searches
+                && (ticket.evictions < MAX_EVICTIONS || ticket.parked)
+                && evict(eviction.forPermit(ticket.share, ledger.isAtOwnLimit(ticket.share)))) {
+            ticket.evictions++;
+        }
+    }
+
+    /** Takes the ticket out of its queue, if it is queued. */
+    void refuse(Ticket ticket) {
+        if (ticket.queued) {
+            queueOf(ticket).remove(ticket);
+            dequeued(ticket);
+        }
+    }
+
+    /** Returns whether a long transfer may begin. The first one of a client always may. */
+    boolean mayBegin(Ticket ticket) {
+        return ledger.hasRoom(ticket, 0, TOLERANCE_AT_START)
+                || evict(victimForRoom(ticket, TOLERANCE_AT_START))
+                || ticket.share.parkedTransfers.get() == 0;
+    }
+
+    /** Exchanges the permits of a running transfer for these bytes, or returns false if there is no room. */
+    boolean park(Ticket ticket, long bytes) {
+        if (!ticket.running) {
+            throw new IllegalStateException("a transfer without a permit cannot be parked");
+        }
+        if (!ledger.hasRoom(ticket, bytes, TOLERANCE_LATER) || !ledger.isFree(bytes)) {
+            // Short downloads do not ask whether they may begin, so stalled ones could otherwise keep the room for a
+            // day.
+            var _ = evict(victimForRoom(ticket, TOLERANCE_LATER));
+            return false;
+        }
+        release(ticket);
+        ticket.bufferBytes = bytes;
+        ticket.upload = !ticket.transfer.isResponding();
+        ledger.countParked(ticket, 1);
+        eviction.add(ticket);
+        grantQueued();
+        return true;
+    }
+
+    /** Ends the request in any state. A second call does nothing. */
+    void close(Ticket ticket) {
+        if (!ticket.closed) {
+            refuse(ticket);
+            unpark(ticket);
+            release(ticket);
+            ledger.close(ticket);
+            grantQueued();
+        }
+    }
+
+    private @Nullable Ticket victimForRoom(Ticket ticket, int tolerance) {
+        return eviction.forRoom(ticket.share, parked -> connections.makesRoom(parked, ticket, tolerance));
+    }
+
+    /** The victim keeps what it holds until its own thread notices the abort and closes the ticket. */
+    private static boolean evict(@Nullable Ticket victim) {
+        if (victim != null) {
+            victim.transfer.evict();
+        }
+        return victim != null;
+    }
+
+    private FairQueue queueOf(Ticket ticket) {
+        return ticket.isQuery() ? queries : requests;
+    }
+
+    private void grantQueued() {
+        while (queued() > 0 && ledger.free() > 0) {
+            Ticket request = requests.poll(mayRun);
+            Ticket next = request != null ? request : queries.poll(mayRun);
+            if (next == null) {
+                return;
+            }
+            grant(next);
+            dequeued(next);
+        }
+    }
+
+    private void dequeued(Ticket ticket) {
+        ledger.countQueued(ticket, -1);
+        ticket.onDequeued.run();
+    }
+
+    private void grant(Ticket ticket) {
+        unpark(ticket);
+        ledger.grant(ticket);
+        eviction.add(ticket);
+        ticket.granted = true;
+    }
+
+    private void release(Ticket ticket) {
+        if (ticket.running) {
+            eviction.remove(ticket);
+            ledger.release(ticket);
+            fullSinceNanos = null;
+        }
+    }
+
+    private void unpark(Ticket ticket) {
+        if (ticket.parked) {
+            eviction.remove(ticket);
+            ledger.countParked(ticket, -1);
+        }
+    }
+}

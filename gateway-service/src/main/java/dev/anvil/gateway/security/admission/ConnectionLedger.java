@@ -1,0 +1,61 @@
+package dev.anvil.gateway.security.admission;
+
+/**
+ * Counts the connections that parked and queued requests occupy. This is the only part of the {@link Admission} that
+ * knows the ports, and the weights of their connections.
+ */
+final class ConnectionLedger {
+    /**
+     * A parked upload keeps a shard open on each of its drives. Drives limit open shards, so one gateway may use only a
+     * sixteenth of that limit.
+     */
+    private static final int MAX_PARKED_UPLOADS = 4_096;
+
+    /** The connections of one client, or of all clients. */
+    static final class Count {
+        private final int[] parkedByPort = new int[2];
+        private int queued;
+    }
+
+    private final int maxParked;
+    private final int maxQueuedAnonymous;
+    private final Count total = new Count();
+
+    ConnectionLedger(int maxConnections) {
+        this.maxParked = maxConnections / 3;
+        this.maxQueuedAnonymous = maxConnections / 4;
+    }
+
+    boolean mayQueue(Share share) {
+        return share.client.kind() != ClientIdentity.Kind.ANONYMOUS || share.connections.queued < maxQueuedAnonymous;
+    }
+
+    void countQueued(Ticket ticket, int sign) {
+        ticket.share.connections.queued += sign * weight(ticket);
+    }
+
+    boolean mayPark(Ticket ticket, int tolerance) {
+        int port = port(ticket);
+        return ticket.share.mayHold(
+                ticket.share.connections.parkedByPort[port] / tolerance, maxParked - total.parkedByPort[port]);
+    }
+
+    void countParked(Ticket ticket, int sign) {
+        int weight = Math.max(weight(ticket), ticket.upload ? Math.ceilDiv(maxParked, MAX_PARKED_UPLOADS) : 0);
+        total.parkedByPort[port(ticket)] += sign * weight;
+        ticket.share.connections.parkedByPort[port(ticket)] += sign * weight;
+    }
+
+    /** Returns whether the end of the parked transfer helps the other one. On another port, it frees only memory. */
+    boolean makesRoom(Ticket parked, Ticket other, int tolerance) {
+        return port(parked) == port(other) || mayPark(other, tolerance);
+    }
+
+    private static int port(Ticket ticket) {
+        return ticket.transfer.cost().port();
+    }
+
+    private static int weight(Ticket ticket) {
+        return ticket.transfer.cost().weight();
+    }
+}

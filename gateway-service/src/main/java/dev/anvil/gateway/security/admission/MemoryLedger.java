@@ -1,0 +1,211 @@
+package dev.anvil.gateway.security.admission;
+
+import dev.anvil.gateway.security.admission.Demand.Holding;
+import dev.anvil.model.TenantId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Records the permits and the bytes that each client holds, and decides whether it may hold more. The ledger knows no
+ * order of requests. It is not thread-safe, except for the methods that say so.
+ */
+final class MemoryLedger {
+    /** With more clients than this, each of them can belong to a crowd, however little it holds. */
+    private static final int FEW_CLIENTS = 16;
+
+    private final ClientMemory memory;
+    private final ConnectionLedger connections;
+    private final int maxQueries;
+
+    private final Share anonymous = new Share(ClientIdentity.ANONYMOUS);
+    private final Share unverified = new Share(ClientIdentity.UNVERIFIED);
+    /** Contains only users with open tickets. */
+    private final Map<ClientIdentity, Share> users = new HashMap<>();
+
+    private final Map<TenantId, Integer> queriesByTenant = new HashMap<>();
+    private final AtomicLong parkedUploadBytes = new AtomicLong();
+    private final AtomicInteger parkedTransfers = new AtomicInteger();
+    private final AtomicInteger clientsWithParked = new AtomicInteger();
+    private long queuedBytes;
+    private int queries;
+
+    MemoryLedger(ClientMemory memory, ConnectionLedger connections, int maxQueries) {
+        this.memory = memory;
+        this.connections = connections;
+        this.maxQueries = maxQueries;
+    }
+
+    Ticket open(ClientIdentity client, Demand demand, SlowTransferDetector transfer) {
+        Share share = switch (client.kind()) {
+            case ANONYMOUS -> anonymous;
+            case UNVERIFIED -> unverified;
+            case SIGNED -> users.computeIfAbsent(client, Share::new);
+        };
+        share.openTickets++;
+        // The request of a query has a permit already.
+        int available = demand.queryTenant() == null ? limit() : limit() - reserved() - 1;
+        return new Ticket(share, transfer, Math.clamp(available, 0, demand.permits()), demand.queryTenant());
+    }
+
+    void close(Ticket ticket) {
+        ticket.closed = true;
+        if (--ticket.share.openTickets == 0) {
+            users.remove(ticket.share.client);
+        }
+    }
+
+    boolean isEmpty() {
+        return users.isEmpty() && queriesByTenant.isEmpty() && queuedBytes == 0 && clientsWithParked.get() == 0;
+    }
+
+    int limit() {
+        return memory.places();
+    }
+
+    int free() {
+        return limit() - memory.placesInUse();
+    }
+
+    /** Returns the permits that only clients with less than a quarter of all permits may take. */
+    private int reserved() {
+        return limit() / 8;
+    }
+
+    private int fraction(int divisor) {
+        return Math.max(1, limit() / divisor);
+    }
+
+    boolean mayRun(Ticket ticket) {
+        if (ticket.isQuery()) {
+            return queries < maxQueries
+                    && queriesOfTenant(ticket) < Math.max(1, maxQueries / 2)
+                    && free() >= ticket.permits + reserved();
+        }
+        // One free permit is enough for a request that needs several, so that none is unused while it waits for more.
+        int unavailable = ticket.share.permits < limit() / 4 ? 0 : reserved();
+        return free() > unavailable && !isAtOwnLimit(ticket.share);
+    }
+
+    /** Unverified requests get what anonymous ones leave of their half, but enough to sign in at any time. */
+    boolean isAtOwnLimit(Share share) {
+        int own = switch (share.client.kind()) {
+            case UNVERIFIED -> Math.clamp(fraction(2) - (long) anonymous.permits, fraction(16), fraction(4));
+            case ANONYMOUS -> fraction(2);
+            case SIGNED -> limit();
+        };
+        return share.permits >= own;
+    }
+
+    int queriesOfTenant(Ticket query) {
+        return queriesByTenant.getOrDefault(query.queryTenant, 0);
+    }
+
+    /** A request that is running already gets one further permit. */
+    void grant(Ticket ticket) {
+        if (ticket.running) {
+            ticket.permits++;
+            countPermits(ticket.share, 1);
+        } else {
+            countRunning(ticket, 1);
+        }
+    }
+
+    void release(Ticket ticket) {
+        countRunning(ticket, -1);
+    }
+
+    private void countRunning(Ticket ticket, int sign) {
+        ticket.running = sign > 0;
+        countPermits(ticket.share, sign * ticket.permits);
+        if (ticket.queryTenant != null) {
+            queries += sign;
+            queriesByTenant.merge(ticket.queryTenant, sign, Integer::sum);
+            queriesByTenant.remove(ticket.queryTenant, 0);
+        }
+    }
+
+    private void countPermits(Share share, int permits) {
+        share.permits += permits;
+        memory.setPlacesInUse(memory.placesInUse() + permits);
+    }
+
+    boolean mayQueue(Ticket ticket) {
+        Share share = ticket.share;
+        int alike = share.queuedByHolding[ticket.holding.ordinal()];
+        return switch (ticket.holding) {
+            case NOTHING -> true;
+            case CONNECTION ->
+                ticket.transfer.cost().bytes() == 0
+                        || share.queuedBytes == 0
+                        || (share.mayHold(share.queuedBytes, memory.roomBytes()) && connections.mayQueue(share));
+            case REQUEST_DATA -> alike < limit();
+            // These requests hold permits. If all of them could wait, they would wait for each other.
+            case PART_OF_RESPONSE -> alike < fraction(16);
+        };
+    }
+
+    /** @param sign 1 when the request joins the queue, and -1 when it leaves */
+    void countQueued(Ticket ticket, int sign) {
+        ticket.queued = sign > 0;
+        ticket.share.queuedByHolding[ticket.holding.ordinal()] += sign;
+        if (ticket.holding == Holding.CONNECTION) {
+            long bytes = sign * ticket.transfer.cost().bytes();
+            queuedBytes += bytes;
+            ticket.share.queuedBytes += bytes;
+            connections.countQueued(ticket, sign);
+        }
+    }
+
+    /** @param tolerance how many times its usual part of the room the client may hold */
+    boolean hasRoom(Ticket ticket, long bytes, int tolerance) {
+        // Queued requests leave within seconds, so their memory counts as room.
+        long roomBytes = memory.roomBytes() + queuedBytes - bytes;
+        return ticket.share.mayHold(ticket.share.parkedBytes / tolerance, roomBytes)
+                && connections.mayPark(ticket, tolerance);
+    }
+
+    boolean isFree(long bytes) {
+        return bytes <= memory.freeBytes();
+    }
+
+    /** @param sign 1 when the transfer is parked, and -1 when it continues or ends */
+    void countParked(Ticket ticket, int sign) {
+        Share share = ticket.share;
+        long bytes = sign * ticket.parkedBytes();
+        ticket.parked = sign > 0;
+        memory.charge(sign * ticket.bufferBytes);
+        connections.countParked(ticket, sign);
+        share.parkedBytes += bytes;
+        if (ticket.upload) {
+            parkedUploadBytes.addAndGet(bytes);
+            share.parkedUploadBytes.addAndGet(bytes);
+        }
+        parkedTransfers.addAndGet(sign);
+        int before = share.parkedTransfers.getAndAdd(sign);
+        if (before == 0 || before + sign == 0) {
+            clientsWithParked.addAndGet(sign);
+        }
+    }
+
+    /** Thread-safe. */
+    int parked() {
+        return parkedTransfers.get();
+    }
+
+    /** Thread-safe. */
+    boolean isCrowdedByUploads(Share share) {
+        return isInCrowd(share.parkedUploadBytes.get(), parkedUploadBytes.get(), memory.totalBytes() / 5);
+    }
+
+    /** Thread-safe. */
+    boolean isCrowded(Share share) {
+        return isInCrowd(share.parkedTransfers.get(), parked(), memory.totalBytes() / Admission.MAX_SOCKET_BYTES);
+    }
+
+    /** A client that holds little does not suffer from the crowd of another, unless there are many like it. */
+    private boolean isInCrowd(long own, long all, long threshold) {
+        return all > threshold && (own > threshold / FEW_CLIENTS || clientsWithParked.get() > FEW_CLIENTS);
+    }
+}

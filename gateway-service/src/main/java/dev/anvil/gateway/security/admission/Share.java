@@ -1,0 +1,48 @@
+package dev.anvil.gateway.security.admission;
+
+import dev.anvil.gateway.security.admission.Demand.Holding;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** What all requests of one client hold together. Only the ledgers change the numbers. */
+final class Share {
+    /** A user may hold this many times the room that remains, which is eight ninths of all room. */
+    private static final int USER_FACTOR = 8;
+
+    /** Anonymous requests may hold three quarters of all room. */
+    private static final int ANONYMOUS_FACTOR = 3;
+
+    final ClientIdentity client;
+    final ConnectionLedger.Count connections = new ConnectionLedger.Count();
+    final int[] queuedByHolding = new int[Holding.values().length];
+
+    /** Transfers read these two numbers without the lock of the {@link Admission}. */
+    final AtomicInteger parkedTransfers = new AtomicInteger();
+
+    final AtomicLong parkedUploadBytes = new AtomicLong();
+
+    /** Only the {@link Admission} blocks on these two. */
+    final Semaphore readPermits = new Semaphore(ReadPermit.PER_USER, true);
+
+    final ReentrantLock turnToResume = new ReentrantLock(true);
+
+    int openTickets;
+    int permits;
+    long queuedBytes;
+    long parkedBytes;
+
+    Share(ClientIdentity client) {
+        this.client = client;
+    }
+
+    boolean isOfUser() {
+        return client.user() != null;
+    }
+
+    /** Returns whether the client may hold this amount of a resource of which {@code room} remains. */
+    boolean mayHold(long amount, long room) {
+        return amount <= (client.kind() == ClientIdentity.Kind.ANONYMOUS ? ANONYMOUS_FACTOR : USER_FACTOR) * room;
+    }
+}
