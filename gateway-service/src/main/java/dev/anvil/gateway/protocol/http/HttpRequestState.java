@@ -55,6 +55,7 @@ final class HttpRequestState implements AutoCloseable {
     private List<Header> responseHeaders = List.of();
     private boolean healthCheck;
     private boolean s3Control;
+    private boolean presigned;
     private @Nullable Integer loggedStatus;
 
     HttpRequestState(
@@ -96,13 +97,16 @@ final class HttpRequestState implements AutoCloseable {
         return s3Control;
     }
 
+    /** Makes the request count apart from the user who has signed its URL or its form. */
+    void markPresigned() {
+        presigned = true;
+    }
+
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */
     void awaitAdmission(Admission admission, Caller requester) {
         Demand demand = place == null ? Demand.REQUEST : Demand.REQUEST_WITH_DATA;
         leave();
-        ClientIdentity id =
-                requester instanceof Caller.User user ? ClientIdentity.of(user.id()) : ClientIdentity.ANONYMOUS;
-        place = admission.enter(id, demand, transfer);
+        place = admission.enter(identityOf(requester), demand, transfer);
         place.replace(readPermit);
         onAdmitted.run();
     }
@@ -111,7 +115,15 @@ final class HttpRequestState implements AutoCloseable {
     void awaitAdmissionAsUnverified(Admission admission) {
         leave();
         readPermit.release();
-        place = admission.enter(ClientIdentity.UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer);
+        place = admission.enter(ClientIdentity.UNVERIFIED.from(client), Demand.REQUEST_WITH_DATA, transfer);
+    }
+
+    private ClientIdentity identityOf(Caller requester) {
+        ClientIdentity identity = switch (requester) {
+            case Caller.Anonymous _ -> ClientIdentity.ANONYMOUS;
+            case Caller.User user -> presigned ? ClientIdentity.presignedBy(user.id()) : ClientIdentity.of(user.id());
+        };
+        return identity.from(client);
     }
 
     Suspension suspension(Admission admission, Caller requester) {
@@ -133,7 +145,7 @@ final class HttpRequestState implements AutoCloseable {
             public void resume() {
                 countSuspension();
                 leave();
-                place = admission.enter(ClientIdentity.of(user.id()), Demand.WATCHER, transfer);
+                place = admission.enter(identityOf(user), Demand.WATCHER, transfer);
             }
         };
     }

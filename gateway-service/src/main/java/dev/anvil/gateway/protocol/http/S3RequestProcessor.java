@@ -110,6 +110,10 @@ final class S3RequestProcessor {
             authenticated = authenticate(incoming, targets);
         }
         Caller caller = Caller.orAnonymous(authenticated.signer());
+        // Without this header, a signature can only be in the URL. A blank header counts as absent.
+        if (incoming.headers().first("authorization").orElse("").isBlank()) {
+            state.markPresigned();
+        }
         if (caller instanceof Caller.User user && !rateLimiter.admits(user.id())) {
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
@@ -141,7 +145,10 @@ final class S3RequestProcessor {
                 incoming.parameters(),
                 caller,
                 body,
-                signer -> state.awaitAdmission(admission, signer),
+                signerOfForm -> {
+                    state.markPresigned();
+                    state.awaitAdmission(admission, signerOfForm);
+                },
                 state.suspension(admission, caller));
         return dispatcher.dispatch(context, target, state::setRequest);
     }

@@ -41,8 +41,8 @@ import java.util.function.Supplier;
  * <h2>The rules</h2>
  *
  * <ol>
- *   <li>A <em>client</em> is a user, all anonymous requests together, or all unverified requests together ({@link
- *       ClientIdentity}).
+ *   <li>A <em>client</em> is a user, all presigned requests of a user, all anonymous requests, or all unverified
+ *       requests ({@link ClientIdentity}).
  *   <li>A released permit goes to the waiting client that has the fewest. A user can take nearly all permits, but the
  *       last ones are reserved for clients with few, which would otherwise wait until a large upload ends.
  *   <li>Queued and parked requests use the <em>room</em>, which is the memory and the connections that are left. A
@@ -50,6 +50,9 @@ import java.util.function.Supplier;
  *       href="https://doi.org/10.1109/90.664262">dynamic thresholds</a> of network switches. A single client can thus
  *       use most of the room, and still leaves some to the next.
  *   <li>If a request finds no permit or no room, a stalled transfer is <em>evicted</em>: its connection is aborted.
+ *   <li>Within a client, the addresses take turns in the queue. If the queue or the room of the client is full, the
+ *       address that holds most makes way for the others. Only then can a transfer be evicted that has not stalled. An
+ *       address that is alone can use the whole share of its client.
  *   <li>Queries of S3 Select wait behind all other requests, until all their permits are free. They also compete for
  *       processors, so only a few run at once, and the tenant with the fewest comes first.
  * </ol>

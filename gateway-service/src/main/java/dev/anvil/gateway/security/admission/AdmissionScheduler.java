@@ -72,7 +72,7 @@ final class AdmissionScheduler {
             grant(ticket);
             // A transfer that was parked has released bytes, which can add permits.
             grantQueued();
-        } else if (ledger.mayQueue(ticket)) {
+        } else if (ledger.mayQueue(ticket) || displaceFor(ticket)) {
             queueOf(ticket).add(ticket);
             ledger.countQueued(ticket, 1);
         }
@@ -111,11 +111,18 @@ final class AdmissionScheduler {
         }
     }
 
-    /** Returns whether a long transfer may begin. The first one of a client always may. */
+    /**
+     * Returns whether a long transfer may begin. The first one of a client always may. So may one that can take the room
+     * of a dominant address, which it does only if it turns out to need it.
+     */
     boolean mayBegin(Ticket ticket) {
-        return ledger.hasRoom(ticket, 0, TOLERANCE_AT_START)
-                || evict(victimForRoom(ticket, TOLERANCE_AT_START))
-                || ticket.share.parkedTransfers.get() == 0;
+        if (ledger.hasRoom(ticket, 0, TOLERANCE_AT_START)) {
+            return true;
+        }
+        Predicate<Ticket> makesRoom = parked -> connections.makesRoom(parked, ticket, TOLERANCE_AT_START);
+        return evict(eviction.forRoom(ticket.share, makesRoom))
+                || ticket.share.parkedTransfers.get() == 0
+                || EvictionRule.ofDominantAddress(ticket, makesRoom) != null;
     }
 
     /** Exchanges the permits of a running transfer for these bytes, or returns false if there is no room. */
@@ -126,7 +133,9 @@ final class AdmissionScheduler {
         if (!ledger.hasRoom(ticket, bytes, TOLERANCE_LATER) || !ledger.isFree(bytes)) {
             // Short downloads do not ask whether they may begin, so stalled ones could otherwise keep the room for a
             // day.
-            var _ = evict(victimForRoom(ticket, TOLERANCE_LATER));
+            Predicate<Ticket> makesRoom = parked -> connections.makesRoom(parked, ticket, TOLERANCE_LATER);
+            Ticket stalled = eviction.forRoom(ticket.share, makesRoom);
+            var _ = evict(stalled != null ? stalled : EvictionRule.ofDominantAddress(ticket, makesRoom));
             return false;
         }
         release(ticket);
@@ -149,8 +158,13 @@ final class AdmissionScheduler {
         }
     }
 
-    private @Nullable Ticket victimForRoom(Ticket ticket, int tolerance) {
-        return eviction.forRoom(ticket.share, parked -> connections.makesRoom(parked, ticket, tolerance));
+    /** Makes room in a full queue at the expense of the address that has most requests in it. */
+    private boolean displaceFor(Ticket ticket) {
+        Ticket displaced = queueOf(ticket).displacedBy(ticket);
+        if (displaced != null) {
+            refuse(displaced);
+        }
+        return displaced != null;
     }
 
     /** The victim keeps what it holds until its own thread notices the abort and closes the ticket. */

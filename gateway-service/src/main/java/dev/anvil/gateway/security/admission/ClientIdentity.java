@@ -1,16 +1,29 @@
 package dev.anvil.gateway.security.admission;
 
 import dev.anvil.model.UserId;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The sender of a request, as far as the {@link Admission} tells senders apart. */
-public record ClientIdentity(Kind kind, @Nullable UserId user) {
-    public static final ClientIdentity ANONYMOUS = new ClientIdentity(Kind.ANONYMOUS, null);
-    public static final ClientIdentity UNVERIFIED = new ClientIdentity(Kind.UNVERIFIED, null);
+/**
+ * The sender of a request, as far as the {@link Admission} tells senders apart. Requests of the same kind and user are
+ * one client, and the address divides the share of that client further.
+ *
+ * @param address an IPv4 address, the prefix of an IPv6 network, or an empty string if it is not known
+ */
+public record ClientIdentity(Kind kind, @Nullable UserId user, String address) {
+    public static final ClientIdentity ANONYMOUS = new ClientIdentity(Kind.ANONYMOUS, null, "");
+    public static final ClientIdentity UNVERIFIED = new ClientIdentity(Kind.UNVERIFIED, null, "");
+
+    /** Each sender has all addresses of an IPv6 network with this prefix. */
+    private static final int NETWORK_BYTES = 8;
 
     /** How a request has shown its right. */
     public enum Kind {
         SIGNED,
+        /** A presigned URL or a signed form. Its signature may be public, so it counts apart from its signer. */
+        PRESIGNED,
         /** The request is not signed, and is authorized without waiting for its client. */
         ANONYMOUS,
         /** The body must be read, or an identity provider must answer, before the request has any right. */
@@ -18,6 +31,36 @@ public record ClientIdentity(Kind kind, @Nullable UserId user) {
     }
 
     public static ClientIdentity of(UserId user) {
-        return new ClientIdentity(Kind.SIGNED, user);
+        return new ClientIdentity(Kind.SIGNED, user, "");
+    }
+
+    public static ClientIdentity presignedBy(UserId user) {
+        return new ClientIdentity(Kind.PRESIGNED, user, "");
+    }
+
+    /** @param ipAddress the address of the sender, after trusted proxies */
+    public ClientIdentity from(String ipAddress) {
+        return new ClientIdentity(kind, user, networkOf(ipAddress));
+    }
+
+    ClientIdentity withoutAddress() {
+        return new ClientIdentity(kind, user, "");
+    }
+
+    static String networkOf(String ipAddress) {
+        if (ipAddress.indexOf(':') < 0) {
+            return ipAddress;
+        }
+        int zone = ipAddress.indexOf('%');
+        InetAddress parsed = InetAddress.ofLiteral(zone < 0 ? ipAddress : ipAddress.substring(0, zone));
+        if (!(parsed instanceof Inet6Address)) {
+            return parsed.getHostAddress();
+        }
+        StringBuilder prefix = new StringBuilder();
+        byte[] bytes = parsed.getAddress();
+        for (int i = 0; i < NETWORK_BYTES; i += 2) {
+            HexFormat.of().formatHex(prefix, bytes, i, i + 2).append(':');
+        }
+        return prefix.append(":/64").toString();
     }
 }

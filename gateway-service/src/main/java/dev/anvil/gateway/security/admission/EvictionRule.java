@@ -19,6 +19,15 @@ final class EvictionRule {
     private static final Comparator<Ticket> SLOWEST_FIRST =
             Comparator.comparing(ticket -> ticket.transfer, SlowTransferDetector.SLOWEST_FIRST);
 
+    private static final Comparator<Ticket> LARGEST_ADDRESS_FIRST = Comparator.comparingLong(
+                    (Ticket ticket) -> -ticket.share.parkedByAddress.bytesOf(ticket.address))
+            .thenComparing(SLOWEST_FIRST);
+
+    /** An address keeps this many parked transfers, and this fraction of what its client holds, unless they stall. */
+    private static final int PROTECTED_TRANSFERS = 16;
+
+    private static final int PROTECTED_DIVISOR = 16;
+
     private final SequencedSet<Ticket> unverified = new LinkedHashSet<>();
     private final SequencedSet<Ticket> anonymous = new LinkedHashSet<>();
     private final SequencedSet<Ticket> signed = new LinkedHashSet<>();
@@ -40,7 +49,7 @@ final class EvictionRule {
         return switch (ticket.share.client.kind()) {
             case UNVERIFIED -> unverified;
             case ANONYMOUS -> anonymous;
-            case SIGNED -> signed;
+            case SIGNED, PRESIGNED -> signed;
         };
     }
 
@@ -65,7 +74,7 @@ final class EvictionRule {
 
     /**
      * Returns a stalled transfer that is parked. A client can end its own transfers, and a user also those of a client
-     * that holds more.
+     * that holds more. The address that holds most loses first.
      */
     @Nullable
     Ticket forRoom(Share needy, Predicate<Ticket> makesRoom) {
@@ -74,7 +83,25 @@ final class EvictionRule {
                 ticket -> (ticket.share == needy || (needy.isOfUser() && ticket.share.parkedBytes > needy.parkedBytes))
                         && makesRoom.test(ticket)
                         && ticket.transfer.isBelow(AbortThreshold.PARKED),
-                SLOWEST_FIRST);
+                LARGEST_ADDRESS_FIRST);
+    }
+
+    /**
+     * Returns the slowest parked transfer of the address that dominates the client of this request, even if it has not
+     * stalled. Otherwise one sender could keep all room of a public link by reading just fast enough. An address
+     * dominates if it holds most, and more than twice as much as the address of the request.
+     */
+    static @Nullable Ticket ofDominantAddress(Ticket needy, Predicate<Ticket> makesRoom) {
+        ParkedByAddress addresses = needy.share.parkedByAddress;
+        SequencedSet<Ticket> largest = addresses.ofLargest();
+        if (largest.size() <= PROTECTED_TRANSFERS) {
+            return null;
+        }
+        long protectedBytes =
+                Math.max(2 * addresses.bytesOf(needy.address), needy.share.parkedBytes / PROTECTED_DIVISOR);
+        return addresses.bytesOf(largest.getFirst().address) > protectedBytes
+                ? search(largest, makesRoom, SLOWEST_FIRST)
+                : null;
     }
 
     private static @Nullable Ticket slowest(SequencedSet<Ticket> candidates, AbortThreshold threshold) {

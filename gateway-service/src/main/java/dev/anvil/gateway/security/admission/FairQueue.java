@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * among equals it is the one that has waited for longest. Not thread-safe.
  */
 final class FairQueue {
-    /** One decision compares at most this many owners: those that have not been served for the longest time. */
+    /** One decision compares at most this many owners or addresses: those that have not been served for the longest time. */
     private static final int MAX_COMPARED = 128;
 
     private final Function<Ticket, ?> ownerOf;
@@ -69,6 +69,30 @@ final class FairQueue {
         return next;
     }
 
+    /**
+     * Returns the newest request of the address that has most in the queue of this ticket's owner. Returns null unless
+     * that request holds the same kind of memory, and its address would still have as many as that of the ticket.
+     */
+    @Nullable
+    Ticket displacedBy(Ticket ticket) {
+        OwnerQueue queue = owners.get(ownerOf.apply(ticket));
+        if (queue == null) {
+            return null;
+        }
+        SequencedSet<Ticket> own = queue.fresh.get(ticket.address);
+        int most = own == null ? 1 : own.size() + 1;
+        Ticket displaced = null;
+        var addresses = queue.fresh.values().iterator();
+        for (int i = 0; i < MAX_COMPARED && addresses.hasNext(); i++) {
+            SequencedSet<Ticket> requests = addresses.next();
+            if (requests.size() > most && requests.getLast().holding == ticket.holding) {
+                most = requests.size();
+                displaced = requests.getLast();
+            }
+        }
+        return displaced;
+    }
+
     private boolean comesBefore(Ticket ticket, Ticket other) {
         int order = Integer.compare(heldByOwner.applyAsInt(ticket), heldByOwner.applyAsInt(other));
         return order < 0 || (order == 0 && ticket.arrival < other.arrival);
@@ -76,12 +100,13 @@ final class FairQueue {
 
     /**
      * Running requests that need a further permit come first, because they hold permits while they wait. Parked
-     * transfers that continue alternate with new requests, so that neither kind starves.
+     * transfers that continue alternate with new requests, so that neither kind starves. Among the new requests, the
+     * addresses take turns.
      */
     private static final class OwnerQueue {
         private final SequencedSet<Ticket> running = new LinkedHashSet<>();
         private final SequencedSet<Ticket> parked = new LinkedHashSet<>();
-        private final SequencedSet<Ticket> fresh = new LinkedHashSet<>();
+        private final SequencedMap<String, SequencedSet<Ticket>> fresh = new LinkedHashMap<>();
         private boolean turnOfParked;
 
         void add(Ticket ticket) {
@@ -92,26 +117,35 @@ final class FairQueue {
         }
 
         void remove(Ticket ticket) {
-            setOf(ticket).remove(ticket);
+            SequencedSet<Ticket> set = setOf(ticket);
+            set.remove(ticket);
+            if (set.isEmpty() && !ticket.running && !ticket.parked) {
+                fresh.remove(ticket.address);
+            }
         }
 
         private SequencedSet<Ticket> setOf(Ticket ticket) {
             if (ticket.running) {
                 return running;
             }
-            return ticket.parked ? parked : fresh;
+            return ticket.parked ? parked : fresh.computeIfAbsent(ticket.address, _ -> new LinkedHashSet<>());
         }
 
         Ticket first() {
             if (!running.isEmpty()) {
                 return running.getFirst();
             }
-            return !parked.isEmpty() && (turnOfParked || fresh.isEmpty()) ? parked.getFirst() : fresh.getFirst();
+            return !parked.isEmpty() && (turnOfParked || fresh.isEmpty())
+                    ? parked.getFirst()
+                    : fresh.sequencedValues().getFirst().getFirst();
         }
 
         void endTurn(Ticket served) {
-            if (!served.running) {
-                turnOfParked = !served.parked;
+            if (served.parked) {
+                turnOfParked = false;
+            } else if (!served.running) {
+                turnOfParked = true;
+                fresh.putLast(served.address, setOf(served));
             }
         }
 

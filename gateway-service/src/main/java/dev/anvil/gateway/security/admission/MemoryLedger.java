@@ -41,12 +41,13 @@ final class MemoryLedger {
         Share share = switch (client.kind()) {
             case ANONYMOUS -> anonymous;
             case UNVERIFIED -> unverified;
-            case SIGNED -> users.computeIfAbsent(client, Share::new);
+            case SIGNED, PRESIGNED -> users.computeIfAbsent(client.withoutAddress(), Share::new);
         };
         share.openTickets++;
         // The request of a query has a permit already.
         int available = demand.queryTenant() == null ? limit() : limit() - reserved() - 1;
-        return new Ticket(share, transfer, Math.clamp(available, 0, demand.permits()), demand.queryTenant());
+        return new Ticket(
+                share, client.address(), transfer, Math.clamp(available, 0, demand.permits()), demand.queryTenant());
     }
 
     void close(Ticket ticket) {
@@ -93,7 +94,7 @@ final class MemoryLedger {
         int own = switch (share.client.kind()) {
             case UNVERIFIED -> Math.clamp(fraction(2) - (long) anonymous.permits, fraction(16), fraction(4));
             case ANONYMOUS -> fraction(2);
-            case SIGNED -> limit();
+            case SIGNED, PRESIGNED -> limit();
         };
         return share.permits >= own;
     }
@@ -178,6 +179,7 @@ final class MemoryLedger {
         memory.charge(sign * ticket.bufferBytes);
         connections.countParked(ticket, sign);
         share.parkedBytes += bytes;
+        share.parkedByAddress.count(ticket, sign);
         if (ticket.upload) {
             parkedUploadBytes.addAndGet(bytes);
             share.parkedUploadBytes.addAndGet(bytes);

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** What all requests of one client hold together. Only the ledgers change the numbers. */
+/** What all requests of one client hold, from all addresses. Only the ledgers change the numbers. */
 final class Share {
     /** A user may hold this many times the room that remains, which is eight ninths of all room. */
     private static final int USER_FACTOR = 8;
@@ -16,6 +16,7 @@ final class Share {
 
     final ClientIdentity client;
     final ConnectionLedger.Count connections = new ConnectionLedger.Count();
+    final ParkedByAddress parkedByAddress = new ParkedByAddress();
     final int[] queuedByHolding = new int[Holding.values().length];
 
     /** Transfers read these two numbers without the lock of the {@link Admission}. */

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of one request in the {@link AdmissionScheduler}. The page on {@link Admission} describes the states. */
 final class Ticket {
     final Share share;
+    final String address;
     final SlowTransferDetector transfer;
     final @Nullable TenantId queryTenant;
 
@@ -32,8 +33,9 @@ final class Ticket {
     boolean granted;
     Runnable onDequeued = () -> {};
 
-    Ticket(Share share, SlowTransferDetector transfer, int permits, @Nullable TenantId queryTenant) {
+    Ticket(Share share, String address, SlowTransferDetector transfer, int permits, @Nullable TenantId queryTenant) {
         this.share = share;
+        this.address = address;
         this.transfer = transfer;
         this.permits = permits;
         this.queryTenant = queryTenant;

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.protocol.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,12 +14,18 @@ import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,14 +42,17 @@ class AdmissionIT {
     private static final String FORM = "POST /public HTTP/1.1\r\nContent-Type: multipart/form-data; boundary=x\r\n";
     private static final String SIGN_IN = "POST / HTTP/1.1\r\nContent-Type: application/x-www-form-urlencoded\r\n";
     private static final String GET_DOCUMENT = "GET /public?tagging HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
+    private static final String KEY = "ANVILPLACESACCESSKEY";
+    private static final String SECRET = "secret";
     private static TestGateway gateway;
+    private static Credential user;
 
     private final List<RawClient> clients = new ArrayList<>();
 
     @BeforeAll
     static void start() {
         gateway = TestGateway.start("--anvil.max-requests=" + PLACES);
-        Credential user = gateway.store().addUser("ANVILPLACESACCESSKEY", "secret", "*|*");
+        user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("public", user.tenant().id(), Map.of("policy", """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:*",
                 "Resource": ["arn:aws:s3:::public", "arn:aws:s3:::public/*"]}]}"""));
@@ -99,6 +109,56 @@ class AdmissionIT {
                     + "--x\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + "a".repeat(100));
         }
         await().until(() -> requests("active") == PLACES / 2);
+    }
+
+    static Stream<String> requestsWithPublicSignatures() throws GeneralSecurityException {
+        long expires = Instant.now().plusSeconds(3_600).getEpochSecond();
+        String link = "PUT /public/link?AWSAccessKeyId=" + KEY + "&Expires=" + expires + "&Signature="
+                + URLEncoder.encode(sigV2("PUT\n\n\n" + expires + "\n/public/link"), UTF_8)
+                + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\n";
+        String policy = Base64.getEncoder()
+                .encodeToString("""
+                {"expiration": "%s", "conditions": [{"bucket": "public"}, {"key": "form"}]}
+                """.formatted(Instant.ofEpochSecond(expires)).getBytes(UTF_8));
+        String form = field("key", "form")
+                + field("AWSAccessKeyId", KEY)
+                + field("policy", policy)
+                + field("signature", sigV2(policy))
+                + field("file", "content")
+                + "--x--\r\n";
+        return Stream.of(
+                link + "\r\n",
+                link + "Authorization: \r\n\r\n",
+                FORM + "Host: 127.0.0.1\r\nContent-Length: " + form.length() + "\r\n\r\n" + form);
+    }
+
+    private static String field(String name, String value) {
+        return "--x\r\nContent-Disposition: form-data; name=\"" + name + "\"\r\n\r\n" + value + "\r\n";
+    }
+
+    private static String sigV2(String text) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA1");
+        mac.init(new SecretKeySpec(SECRET.getBytes(UTF_8), "HmacSHA1"));
+        return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(UTF_8)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("requestsWithPublicSignatures")
+    void linksAndFormsCountApartFromTheirSigner(String request) throws IOException {
+        Admission admission = gateway.admission();
+        RawClient visitor;
+        try (var _ = admission.enter(
+                ClientIdentity.presignedBy(user.user()),
+                new Demand(PLACES - PLACES / 8, Demand.Holding.NOTHING, null),
+                admission.transfer(SlowTransferDetector.Connection.NONE))) {
+            visitor = send(request);
+            await().until(() -> requests("waiting") == 1);
+
+            RawClient signer = send(RawClient.signed("HEAD", "127.0.0.1", "/public", KEY, SECRET, ""));
+            assertThat(signer.receive(true).status()).isEqualTo(200);
+            assertThat(requests("waiting")).isOne();
+        }
+        assertThat(visitor.receive(false).status()).isIn(200, 204);
     }
 
     @Test

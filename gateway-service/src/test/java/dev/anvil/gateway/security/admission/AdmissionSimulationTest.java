@@ -9,6 +9,7 @@ import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.SeededTest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the scheduler with random floods of fast, slow and stalled requests, and checks its rules after every step. One
- * modest user sends a small request at a time, and must never be refused.
+ * modest user sends a small request at a time, and must never be refused, although a flood uses one of its links.
  */
 class AdmissionSimulationTest {
     private static final int RUNS = Integer.getInteger("anvil.simulation.runs", 200) / 4;
@@ -45,7 +46,9 @@ class AdmissionSimulationTest {
         RESPONSE_GREW,
         QUERY_RAN,
         RUNNING_EVICTED,
-        PARKED_EVICTED
+        PARKED_EVICTED,
+        DOMINANT_ADDRESS_EVICTED,
+        DISPLACED_FROM_QUEUE
     }
 
     private final Set<Event> reached = EnumSet.noneOf(Event.class);
@@ -89,6 +92,7 @@ class AdmissionSimulationTest {
             maxConnections = random.nextInt(30, 400);
             memory = new ClientMemory(2 * maxPermits * ClientMemory.PLACE_BYTES, 8, maxPermits);
             scheduler = new AdmissionScheduler(memory, maxConnections, maxQueries, () -> nanos);
+            flooders.add(ClientIdentity.presignedBy(user(0)));
             for (int number = random.nextInt(1, 4); number > 0; number--) {
                 flooders.add(ClientIdentity.of(user(number)));
             }
@@ -101,7 +105,8 @@ class AdmissionSimulationTest {
                 nanos += TICK_NANOS;
                 if (tick < TICKS_WITH_ARRIVALS) {
                     for (int i = random.nextInt(maxArrivals); i > 0; i--) {
-                        arrive(flooders.get(random.nextInt(flooders.size())));
+                        String address = "192.0.2." + (random.nextInt(6) > 0 ? 1 : random.nextInt(2, 6));
+                        arrive(flooders.get(random.nextInt(flooders.size())).from(address));
                     }
                     if (open.stream().noneMatch(request -> request.client.equals(MODEST))) {
                         arrive(MODEST);
@@ -294,14 +299,21 @@ class AdmissionSimulationTest {
             }
 
             private void dequeued() {
+                Ticket other = Objects.requireNonNull(acting).ticket;
+                if (!ticket.granted && other != ticket) {
+                    reached.add(Event.DISPLACED_FROM_QUEUE);
+                    require(
+                            other.share == ticket.share && !other.address.equals(ticket.address),
+                            "a request is displaced only for another address of its client");
+                }
                 if (!ticket.granted || ticket.isQuery()) {
                     return;
                 }
                 reached.add(permitsBefore > 0 ? Event.RESPONSE_GREW : Event.GRANTED_FROM_QUEUE);
                 int heldBefore = ticket.share.permits - (ticket.permits - permitsBefore);
-                for (Request other : open) {
-                    Share share = other.ticket.share;
-                    if (other.ticket.queued && !other.ticket.isQuery() && share.isOfUser()) {
+                for (Request rival : open) {
+                    Share share = rival.ticket.share;
+                    if (rival.ticket.queued && !rival.ticket.isQuery() && share.isOfUser()) {
                         require(share.permits >= heldBefore, "a permit goes to the client that has the fewest");
                     }
                 }
@@ -309,12 +321,29 @@ class AdmissionSimulationTest {
 
             private void evicted() {
                 Share needy = Objects.requireNonNull(acting).ticket.share;
+                String needyAddress = acting.ticket.address;
                 reached.add(ticket.parked ? Event.PARKED_EVICTED : Event.RUNNING_EVICTED);
                 require(needy.isOfUser() || !ticket.share.isOfUser(), "strangers end no transfer of a user");
                 require(
                         !ticket.parked || ticket.share == needy || ticket.share.parkedBytes > needy.parkedBytes,
                         "a client takes no room from one that holds less");
-                require(stalls, "only stalled transfers are ended");
+                if (!ticket.parked || ticket.transfer.isBelow(AbortThreshold.PARKED)) {
+                    require(stalls, "a transfer that keeps its rate does not count as stalled");
+                    return;
+                }
+                reached.add(Event.DOMINANT_ADDRESS_EVICTED);
+                Map<String, Long> held = new HashMap<>();
+                for (Request request : open) {
+                    if (request.ticket.parked && request.ticket.share == needy) {
+                        held.merge(request.ticket.address, request.bufferBytes + CONNECTION_BYTES, Long::sum);
+                    }
+                }
+                long ofVictim = held.getOrDefault(ticket.address, 0L);
+                require(
+                        ticket.share == needy
+                                && ofVictim == Collections.max(held.values())
+                                && ofVictim > 2 * held.getOrDefault(needyAddress, 0L),
+                        "a transfer that has not stalled is ended only if its address dominates its client");
             }
         }
     }

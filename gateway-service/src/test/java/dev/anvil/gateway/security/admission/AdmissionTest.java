@@ -21,9 +21,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class AdmissionTest {
     private static final UserId USER = UserId.create();
@@ -584,7 +587,7 @@ class AdmissionTest {
     @Test
     void aCrowdCostsOtherUsersTheirLargeBuffersOnlyIfTheyFormOneToo() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
-        Admission.Place inCrowd = fillRoom(admission).getLast().place;
+        Admission.Place inCrowd = fillRoom(admission).getFirst().place;
         Admission.Place other = enter(admission, OTHER, 1);
         assertThat(List.of(inCrowd.isCrowded(), inCrowd.isCrowdedByUploads())).containsOnly(true);
         assertThat(List.of(other.isCrowded(), other.isCrowdedByUploads())).containsOnly(false);
@@ -620,16 +623,122 @@ class AdmissionTest {
         queued.join().close();
     }
 
-    /** Parks healthy transfers until one is refused. */
+    @Test
+    void theCrowdOfALinkLeavesRoomToItsSigner() {
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
+        List<Upload> crowd = fillRoom(admission, ClientIdentity.presignedBy(USER));
+
+        for (int i = 0; i < 5; i++) {
+            Admission.Place own = enter(admission, USER, 1);
+            own.requireRoom();
+            assertThat(own.park(1 << 20)).isTrue();
+        }
+        assertThat(crowd).hasSizeBetween(80, 100).noneMatch(upload -> upload.transfer.isEvicted());
+    }
+
+    static Stream<ClientIdentity> clients() {
+        return Stream.of(ANONYMOUS, ClientIdentity.presignedBy(USER), ClientIdentity.of(USER));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void roomIsTakenFromTheAddressThatHoldsMostOnlyWhenItIsNeeded(ClientIdentity client) {
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
+        Upload bystander = new Upload(as(client.from("192.0.2.3"), admission));
+        assertThat(bystander.receives(0, 5).place.park(1 << 20)).isTrue();
+        List<Upload> crowd = fillRoom(admission, client.from("192.0.2.1"));
+        assertThat(crowd).hasSizeGreaterThan(75);
+
+        for (int i = 0; i < 25; i++) {
+            Upload visitor = new Upload(as(client.from("192.0.2.2"), admission));
+            visitor.place.requireRoom();
+            if (i < 3) {
+                assertThat(crowd).noneMatch(upload -> upload.transfer.isEvicted());
+            }
+            assertThat(visitor.place.park(1 << 20) || visitor.place.park(1 << 20))
+                    .isTrue();
+        }
+
+        assertThat(crowd).filteredOn(upload -> upload.transfer.isEvicted()).hasSizeBetween(1, 25);
+        assertThat(bystander.transfer.isEvicted()).isFalse();
+        assertSlowDown(new Upload(as(client.from("192.0.2.1"), admission)).place::requireRoom);
+    }
+
+    @Test
+    void aCrowdFromManyAddressesEndsNoneOfItsTransfersAndGetsNoMoreRoom() {
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
+        List<Upload> oneAddress = fillRoom(admission, ANONYMOUS.from("192.0.2.1"));
+        oneAddress.forEach(Upload::leave);
+
+        List<Upload> crowd = fillRoom(admission, number -> ANONYMOUS.from("192.0.2." + number));
+
+        assertThat(crowd).hasSameSizeAs(oneAddress).noneMatch(upload -> upload.transfer.isEvicted());
+    }
+
+    @Test
+    void theStalledTransfersOfTheAddressThatHoldsMostAreEndedFirst() {
+        Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
+        Upload paused = new Upload(as(ANONYMOUS.from("192.0.2.3"), admission));
+        assertThat(paused.place.park(1 << 20)).isTrue();
+        List<Upload> crowd = fillRoom(admission, ANONYMOUS.from("192.0.2.1"));
+        paused.receives(0, 600);
+        crowd.getFirst().receives(0, 60);
+
+        new Upload(as(ANONYMOUS.from("192.0.2.2"), admission)).place.requireRoom();
+
+        assertThat(crowd.getFirst().transfer.isEvicted()).isTrue();
+        assertThat(paused.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void addressesTakeTurnsAndTheLongestQueueMakesWay() {
+        var scheduler = new AdmissionScheduler(withPlaces(4), 1_000, 1, nanos::get);
+        Function<String, Ticket> request = address -> {
+            Ticket ticket = scheduler.ledger().open(ANONYMOUS.from(address), Demand.REQUEST_WITH_DATA, transfer());
+            scheduler.request(ticket, Demand.Holding.REQUEST_DATA);
+            return ticket;
+        };
+        List<Ticket> flood =
+                Stream.generate(() -> request.apply("192.0.2.1")).limit(7).toList();
+        assertThat(flood).map(ticket -> ticket.queued).containsExactly(false, false, true, true, true, true, false);
+
+        Ticket visitor = request.apply("192.0.2.2");
+        assertThat(flood).map(ticket -> ticket.queued).containsExactly(false, false, true, true, true, false, false);
+        scheduler.close(flood.get(0));
+        scheduler.close(flood.get(1));
+
+        assertThat(List.of(flood.get(2), visitor)).allMatch(ticket -> ticket.running);
+    }
+
+    @Test
+    void anIpv6NetworkIsOneAddress() {
+        assertThat(ANONYMOUS.from("2001:db8:0:1:2:3:4:5"))
+                .isEqualTo(ANONYMOUS.from("2001:DB8:0:1::9%nowhere"))
+                .isNotEqualTo(ANONYMOUS.from("2001:db8:0:2:2:3:4:5"));
+        assertThat(ANONYMOUS.from("::ffff:192.0.2.1"))
+                .isEqualTo(ANONYMOUS.from("192.0.2.1"))
+                .isNotEqualTo(ANONYMOUS.from("::ffff:192.0.2.2"));
+    }
+
     private List<Upload> fillRoom(Admission admission) {
+        return fillRoom(admission, ClientIdentity.of(USER));
+    }
+
+    private List<Upload> fillRoom(Admission admission, ClientIdentity client) {
+        return fillRoom(admission, _ -> client);
+    }
+
+    /** Parks healthy transfers until one is refused, which then ends. */
+    private List<Upload> fillRoom(Admission admission, IntFunction<ClientIdentity> clients) {
         List<Upload> crowd = new ArrayList<>();
         assertSlowDown(() -> {
             while (true) {
-                crowd.add(upload(admission, USER).receives(100_000, 10));
+                crowd.add(new Upload(as(clients.apply(crowd.size()), admission)).receives(100_000, 10));
                 crowd.getLast().place.requireRoom();
                 assertThat(crowd.getLast().place.park(1 << 20)).isTrue();
             }
         });
+        crowd.getLast().leave();
         return crowd;
     }
 
