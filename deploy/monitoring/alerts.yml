@@ -11,12 +11,12 @@ groups:
           description: "The process has ended or hangs, or its management port is unreachable."
           runbook: docs/operations/monitoring.md#anvilservicedown
       - alert: AnvilS3Errors
-        expr: sum(rate(anvil_s3_requests_seconds_count{status=~"5.."}[5m])) / sum(rate(anvil_s3_requests_seconds_count[5m])) > 0.01
+        expr: sum(rate(anvil_s3_requests_seconds_count{status=~"5..",code!="SlowDown"}[5m])) / sum(rate(anvil_s3_requests_seconds_count[5m])) > 0.01
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the S3 requests fail with a server error"
-          description: "More than 1 % of the requests got a status of 500 or above."
+          description: "More than 1 % of the requests got a status of 500 or above, other than SlowDown."
           runbook: docs/operations/monitoring.md#anvils3errors
       - alert: AnvilS3Slow
         expr: histogram_quantile(0.99, sum by (le, operation) (rate(anvil_s3_first_byte_seconds_bucket{operation=~"GetObject|HeadObject|ListObjectsV2"}[5m]))) > 5

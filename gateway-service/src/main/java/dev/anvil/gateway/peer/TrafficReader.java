@@ -3,6 +3,7 @@ package dev.anvil.gateway.peer;
 import static dev.anvil.model.RequestDurationHistogram.LIMITS_MILLIS;
 
 import dev.anvil.admin.v1.TrafficSample;
+import dev.anvil.s3.error.S3ErrorCode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -37,7 +38,8 @@ final class TrafficReader {
             String operation = tag(timer, "operation");
             add(timer, operation, durations, totals);
             String status = tag(timer, "status");
-            if (status.startsWith("5")) {
+            // LoadRefusals reports SlowDown, which says nothing about the health of the store.
+            if (status.startsWith("5") && !tag(timer, "code").equals(S3ErrorCode.SLOW_DOWN.code())) {
                 totals.setServerErrors(totals.getServerErrors() + timer.count());
             } else if (status.startsWith("4") && !(status.equals("404") && readsBucketSetting(operation))) {
                 totals.setClientErrors(totals.getClientErrors() + timer.count());

@@ -88,6 +88,16 @@ final class TrafficReporterTest {
     }
 
     @Test
+    void aRefusalForLoadIsNoFailure() {
+        meters.timer("anvil.s3.requests", "operation", "GetObject", "status", "503", "code", "SlowDown")
+                .record(Duration.ofMillis(3));
+        tenSecondsLater();
+
+        assertThat(received.getFirst().getReads()).isOne();
+        assertThat(received.getFirst().getServerErrors()).isZero();
+    }
+
+    @Test
     void browsingCountsNeitherAsWritesNorAsErrors() {
         request("DescribeBucket", 200, 3);
         request("GetBucketCors", 404, 3);

@@ -6,6 +6,7 @@ import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientMemory;
+import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.admission.WatcherLimits;
@@ -144,6 +145,11 @@ class HttpConfiguration {
                 .register(meters);
         Gauge.builder("anvil.s3.requests.limit", admission, Admission::limit).register(meters);
         return admission;
+    }
+
+    @Bean
+    LoadRefusals loadRefusals(InstantSource clock) {
+        return new LoadRefusals(clock);
     }
 
     /** The shared port accepts more than four times as many busy connections as it relays. */

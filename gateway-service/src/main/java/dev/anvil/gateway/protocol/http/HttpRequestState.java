@@ -11,6 +11,7 @@ import dev.anvil.gateway.security.accesslog.RecentRequest;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientIdentity;
 import dev.anvil.gateway.security.admission.Demand;
+import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.admission.Suspension;
@@ -40,6 +41,7 @@ final class HttpRequestState implements AutoCloseable {
     private final Runnable onAdmitted;
     private Admission.@Nullable Place place;
     private WatcherLimits.@Nullable Reservation watcher;
+    private @Nullable LoadRefusals refusals;
     private long suspendedNanos;
     private @Nullable Long suspendedSinceNanos;
     private @Nullable HttpRequestBody body;
@@ -95,6 +97,11 @@ final class HttpRequestState implements AutoCloseable {
 
     boolean isOfS3Control() {
         return s3Control;
+    }
+
+    /** Makes {@link #close} report the request if its error is {@code SlowDown}. */
+    void reportRefusalTo(LoadRefusals refusals) {
+        this.refusals = refusals;
     }
 
     /** Makes the request count apart from the user who has signed its URL or its form. */
@@ -353,5 +360,9 @@ final class HttpRequestState implements AutoCloseable {
             watcher = null;
         }
         leave();
+        if (refusals != null && S3ErrorCode.SLOW_DOWN.code().equals(errorCode)) {
+            refusals.add(caller, presigned, client);
+            refusals = null;
+        }
     }
 }

@@ -16,6 +16,7 @@ import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.BucketName;
@@ -41,6 +42,7 @@ final class S3RequestProcessor {
     private final Authenticator<Caller.User> authenticator;
     private final Dispatcher dispatcher;
     private final Admission admission;
+    private final LoadRefusals refusals;
     private final UserRateLimiter rateLimiter;
     private final TargetResolver targets;
     private final BucketLookup buckets;
@@ -54,6 +56,7 @@ final class S3RequestProcessor {
             Authenticator<Caller.User> authenticator,
             Dispatcher dispatcher,
             Admission admission,
+            LoadRefusals refusals,
             UserRateLimiter rateLimiter,
             TargetResolver targets,
             BucketLookup buckets,
@@ -64,6 +67,7 @@ final class S3RequestProcessor {
         this.authenticator = authenticator;
         this.dispatcher = dispatcher;
         this.admission = admission;
+        this.refusals = refusals;
         this.rateLimiter = rateLimiter;
         this.targets = targets;
         this.buckets = buckets;
@@ -78,6 +82,7 @@ final class S3RequestProcessor {
 
     S3Response process(IncomingRequest received, HttpRequestState state, HttpRequestBody.Source source)
             throws IOException {
+        state.reportRefusalTo(refusals);
         Optional<ForwardedClientOrigin> forwarded = forwardSignature.originOf(received.signedParts(), region);
         return forwarded.isEmpty()
                 ? process(received, targets, state, source)
@@ -110,6 +115,7 @@ final class S3RequestProcessor {
             authenticated = authenticate(incoming, targets);
         }
         Caller caller = Caller.orAnonymous(authenticated.signer());
+        state.setCaller(caller);
         // Without this header, a signature can only be in the URL. A blank header counts as absent.
         if (incoming.headers().first("authorization").orElse("").isBlank()) {
             state.markPresigned();
@@ -121,7 +127,6 @@ final class S3RequestProcessor {
         RepeatedHeaderCheck.require(headers);
         HttpRequestBody body = new HttpRequestBody(source, headers, authenticated.signingMode(), buffers);
         state.setBody(body);
-        state.setCaller(caller);
         RequestTarget target = RequestTarget.of(bucketAndKey.bucket(), bucketAndKey.key());
         S3Operation operation = control == null ? operation(incoming, headers, target) : control.operation();
         state.setOperation(operation.apiName());

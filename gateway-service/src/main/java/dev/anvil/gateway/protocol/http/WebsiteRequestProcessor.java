@@ -11,6 +11,7 @@ import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.protocol.s3.website.WebsiteErrorPage;
 import dev.anvil.gateway.protocol.s3.website.WebsiteHandler;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.RegionName;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -36,6 +37,7 @@ final class WebsiteRequestProcessor {
     private final WebsiteHandler handler;
     private final CorsHeaders cors;
     private final Admission admission;
+    private final LoadRefusals refusals;
     private final BodyBufferPool buffers;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
@@ -47,6 +49,7 @@ final class WebsiteRequestProcessor {
             Dispatcher dispatcher,
             BucketLookup buckets,
             Admission admission,
+            LoadRefusals refusals,
             BodyBufferPool buffers,
             InstantSource clock,
             BooleanSupplier stopping) {
@@ -56,6 +59,7 @@ final class WebsiteRequestProcessor {
         this.handler = new WebsiteHandler(buckets, dispatcher);
         this.cors = new CorsHeaders(buckets);
         this.admission = admission;
+        this.refusals = refusals;
         this.buffers = buffers;
         this.clock = clock;
         this.stopping = stopping;
@@ -70,6 +74,7 @@ final class WebsiteRequestProcessor {
 
     S3Response process(IncomingRequest received, HttpRequestState state, HttpRequestBody.Source source)
             throws IOException {
+        state.reportRefusalTo(refusals);
         S3Response response;
         try {
             IncomingRequest incoming = forwardSignature

@@ -51,7 +51,7 @@ class AdmissionIT {
 
     @BeforeAll
     static void start() {
-        gateway = TestGateway.start("--anvil.max-requests=" + PLACES);
+        gateway = TestGateway.start("--anvil.max-requests=" + PLACES, "--anvil.user-requests-per-second=10");
         user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("public", user.tenant().id(), Map.of("policy", """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:*",
@@ -159,6 +159,22 @@ class AdmissionIT {
             assertThat(requests("waiting")).isOne();
         }
         assertThat(visitor.receive(false).status()).isIn(200, 204);
+    }
+
+    @Test
+    void refusalsAreReportedWithTheirUserAndAddress() throws IOException {
+        String key = "ANVILFLOODACCESSKEY0";
+        Credential flooder = gateway.store().addUser(key, SECRET, "*|*");
+        try (RawClient client = new RawClient(gateway.s3Port(), "127.0.0.9")) {
+            for (int sent = 0, refused = 0; refused < 100 && sent < 10_000; sent++) {
+                client.send(RawClient.signed("HEAD", "127.0.0.1", "/public", key, SECRET, ""));
+                refused += client.receive(true).status() == 503 ? 1 : 0;
+            }
+        }
+
+        await().untilAsserted(() -> assertThat(gateway.refusals().findings())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.text()).contains(flooder.userName() + " at 127.0.0.9: 100")));
     }
 
     @Test

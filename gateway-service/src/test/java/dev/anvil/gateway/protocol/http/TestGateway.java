@@ -25,6 +25,7 @@ import dev.anvil.gateway.protocol.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.protocol.s3.logging.AccessLogCollector;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.identityprovider.AccountOidcProviderSource;
 import dev.anvil.model.RegionName;
@@ -114,6 +115,10 @@ final class TestGateway implements AutoCloseable {
 
     Admission admission() {
         return context.getBean(Admission.class);
+    }
+
+    LoadRefusals refusals() {
+        return context.getBean(LoadRefusals.class);
     }
 
     MeterRegistry meters() {

@@ -48,6 +48,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         CERTIFICATE,
         VAULT,
         REQUESTS_FAIL,
+        REQUESTS_REFUSED,
         DELETION_HALTED,
         TASK_STUCK,
         TASKS_FAILED,
