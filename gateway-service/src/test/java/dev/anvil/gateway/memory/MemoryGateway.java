@@ -47,6 +47,8 @@ import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.gateway.protocol.s3.TenantBucketName;
 import dev.anvil.gateway.protocol.s3.website.WebsiteHandler;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.QuotaGuard;
 import dev.anvil.gateway.security.admission.UsageReader;
@@ -136,6 +138,8 @@ public final class MemoryGateway implements AutoCloseable {
             .map(component -> ClassUtils.resolveClassName(Objects.requireNonNull(component.getBeanClassName()), null))
             .toArray(Class<?>[]::new);
 
+    private static final int LISTINGS = 16;
+
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     private RequestHeaders lastHeaders = RequestHeaders.of(Map.of());
     private Runnable beforeNextBody = () -> {};
@@ -206,6 +210,7 @@ public final class MemoryGateway implements AutoCloseable {
                                 () -> List.of(new StoredSetting(
                                         "webhook/shop", Map.of("url", "https://example.com", "tenants", "*"))),
                                 () -> 0)));
+        context.registerBean(ListingLimiter.class, () -> new ListingLimiter(LISTINGS, Duration.ZERO));
         context.registerBean(Authorizer.class);
         context.registerBean(ExpectedCatalogue.class);
         context.registerBean(CatalogueAvailability.class, () -> new CatalogueAvailability() {
@@ -230,6 +235,19 @@ public final class MemoryGateway implements AutoCloseable {
 
     public <T> T part(Class<T> type) {
         return context.getBean(type);
+    }
+
+    /** Runs the action while the user has as many listings running as it may. */
+    public void duringListingsOf(UserId user, Runnable action) {
+        duringListings(LISTINGS, ClientIdentity.of(user), action);
+    }
+
+    private boolean duringListings(int count, ClientIdentity client, Runnable action) {
+        if (count > 0) {
+            return part(ListingLimiter.class).run(client, () -> duringListings(count - 1, client, action));
+        }
+        action.run();
+        return true;
     }
 
     /** Returns the user of a new access key with these policies. */

@@ -11,6 +11,7 @@ import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.LiveSecrets;
 import io.grpc.BindableService;
@@ -59,9 +60,10 @@ class ApiConfiguration {
             UploadCatalogue uploads,
             StaleBucketRetry retry,
             BodyBufferPool buffers,
-            Admission admission) {
+            Admission admission,
+            ListingLimiter listings) {
         ObjectGrpcService service = new ObjectGrpcService(
-                buckets, puts, gets, copies, deletes, multipart, objects, uploads, retry, buffers, admission);
+                buckets, puts, gets, copies, deletes, multipart, objects, uploads, retry, buffers, admission, listings);
         return () -> PutObjectRequestMarshaller.in(service.bindService());
     }
 }

@@ -58,6 +58,8 @@ import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.protocol.s3.header.PageTokenCodec;
 import dev.anvil.gateway.protocol.s3.header.VersionParameter;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
@@ -77,6 +79,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +98,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
     private final StaleBucketRetry retry;
     private final BodyBufferPool buffers;
     private final Admission admission;
+    private final ListingLimiter listings;
 
     ObjectGrpcService(
             AuthorizingBucketLookup buckets,
@@ -107,7 +111,8 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             UploadCatalogue uploads,
             StaleBucketRetry retry,
             BodyBufferPool buffers,
-            Admission admission) {
+            Admission admission,
+            ListingLimiter listings) {
         this.buckets = buckets;
         this.puts = puts;
         this.gets = gets;
@@ -119,6 +124,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
         this.retry = retry;
         this.buffers = buffers;
         this.admission = admission;
+        this.listings = listings;
     }
 
     @Override
@@ -345,7 +351,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             String after = request.getPageToken().isEmpty()
                     ? request.getStartAfter()
                     : PageTokenCodec.decode(request.getPageToken());
-            ObjectPage page = retry.call(
+            ObjectPage page = list(
                     bucket,
                     current -> objects.list(
                             new ListQuery(current.id(), request.getPrefix(), request.getDelimiter(), after, limit)));
@@ -362,7 +368,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             if (!request.getVersionMarker().isEmpty()) {
                 VersionParameter.parse(request.getVersionMarker());
             }
-            VersionPage page = retry.call(
+            VersionPage page = list(
                     bucket,
                     current -> objects.listVersions(new VersionQuery(
                             current.id(),
@@ -373,6 +379,10 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
                             ObjectCatalogue.MAX_PAGE)));
             return ObjectInfoProtoConverter.of(page);
         });
+    }
+
+    private <T> T list(Bucket bucket, Function<Bucket, T> page) {
+        return listings.run(ClientIdentity.of(ApiCaller.current().user().id()), () -> retry.call(bucket, page));
     }
 
     private Requester requester() {

@@ -69,6 +69,8 @@ import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.protocol.grpc.ApiCaller;
 import dev.anvil.gateway.protocol.grpc.AuthorizingBucketLookup;
 import dev.anvil.gateway.protocol.sts.BranchCredentialIssuer;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.BucketAccessControl;
 import dev.anvil.gateway.security.auth.HistoryPermission;
@@ -140,6 +142,7 @@ final class HistoryApi {
     private final InvalidationListeners listeners;
     private final BranchCredentialIssuer credentials;
     private final InstantSource clock;
+    private final ListingLimiter listings;
 
     HistoryApi(
             Channel metadata,
@@ -148,6 +151,7 @@ final class HistoryApi {
             InvalidationListeners listeners,
             BranchCredentialIssuer credentials,
             InstantSource clock,
+            ListingLimiter listings,
             ObjectSearch search) {
         this.metadata = HistoryServiceGrpc.newBlockingStub(metadata);
         this.buckets = buckets;
@@ -155,33 +159,40 @@ final class HistoryApi {
         this.listeners = listeners;
         this.credentials = credentials;
         this.clock = clock;
-        add(HistoryServiceGrpc.getGetHistoryMethod(), this::getHistory);
+        this.listings = listings;
+        add(HistoryServiceGrpc.getGetHistoryMethod(), listing(this::getHistory));
         add(HistoryServiceGrpc.getPutHistorySettingsMethod(), this::putHistorySettings);
         add(HistoryServiceGrpc.getRestoreMethod(), this::restore);
         add(HistoryServiceGrpc.getUndeleteMethod(), this::undelete);
         add(HistoryServiceGrpc.getUndoMethod(), this::undo);
-        add(HistoryServiceGrpc.getListBurstsMethod(), this::listBursts);
-        add(HistoryServiceGrpc.getListEditsMethod(), this::listEdits);
+        add(HistoryServiceGrpc.getListBurstsMethod(), listing(this::listBursts));
+        add(HistoryServiceGrpc.getListEditsMethod(), listing(this::listEdits));
         add(HistoryServiceGrpc.getMergeMethod(), this::merge);
         add(HistoryServiceGrpc.getGetChangeMethod(), this::getChange);
         add(HistoryServiceGrpc.getCancelChangeMethod(), this::cancelChange);
-        add(HistoryServiceGrpc.getDiffMethod(), this::diff);
+        add(HistoryServiceGrpc.getDiffMethod(), listing(this::diff));
         add(HistoryServiceGrpc.getFindMethod(), search::find);
         add(HistoryServiceGrpc.getPurgeObjectMethod(), this::purgeObject);
         add(HistoryServiceGrpc.getCreateSnapshotMethod(), this::createSnapshot);
         add(HistoryServiceGrpc.getLockSnapshotMethod(), this::lockSnapshot);
-        add(HistoryServiceGrpc.getListSnapshotsMethod(), this::listSnapshots);
+        add(HistoryServiceGrpc.getListSnapshotsMethod(), listing(this::listSnapshots));
         add(HistoryServiceGrpc.getDeleteSnapshotMethod(), this::deleteSnapshot);
         add(HistoryServiceGrpc.getCreateBranchMethod(), this::createBranch);
-        add(HistoryServiceGrpc.getListBranchesMethod(), this::listBranches);
+        add(HistoryServiceGrpc.getListBranchesMethod(), listing(this::listBranches));
         add(HistoryServiceGrpc.getDeleteBranchMethod(), this::deleteBranch);
-        add(HistoryServiceGrpc.getListDeletedBucketsMethod(), this::listDeletedBuckets);
+        add(HistoryServiceGrpc.getListDeletedBucketsMethod(), listing(this::listDeletedBuckets));
         add(HistoryServiceGrpc.getUndeleteBucketMethod(), this::undeleteBucket);
     }
 
     private <Q extends Message, A extends Message> void add(
             MethodDescriptor<Q, A> descriptor, BiFunction<ApiCaller, Q, A> function) {
         methods.put(descriptor.getBareMethodName(), new HistoryMethod<>(descriptor, function));
+    }
+
+    /** Searches are not wrapped like this, because the metadata service has a lower limit for them. */
+    private <Q, A> BiFunction<ApiCaller, Q, A> listing(BiFunction<ApiCaller, Q, A> function) {
+        return (caller, request) ->
+                listings.run(ClientIdentity.of(caller.user().id()), () -> function.apply(caller, request));
     }
 
     Collection<HistoryMethod<?, ?>> all() {

@@ -6,6 +6,7 @@ import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientMemory;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
@@ -145,6 +146,11 @@ class HttpConfiguration {
                 .register(meters);
         Gauge.builder("anvil.s3.requests.limit", admission, Admission::limit).register(meters);
         return admission;
+    }
+
+    @Bean
+    ListingLimiter listingLimiter() {
+        return ListingLimiter.forProcessors(Runtime.getRuntime().availableProcessors(), ADMISSION_TIMEOUT);
     }
 
     @Bean

@@ -126,11 +126,7 @@ final class HttpRequestState implements AutoCloseable {
     }
 
     private ClientIdentity identityOf(Caller requester) {
-        ClientIdentity identity = switch (requester) {
-            case Caller.Anonymous _ -> ClientIdentity.ANONYMOUS;
-            case Caller.User user -> presigned ? ClientIdentity.presignedBy(user.id()) : ClientIdentity.of(user.id());
-        };
-        return identity.from(client);
+        return ClientIdentity.of(requester, presigned).from(client);
     }
 
     Suspension suspension(Admission admission, Caller requester) {

@@ -2,6 +2,8 @@ package dev.anvil.gateway.protocol.s3;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.cache.BucketLookup;
+import dev.anvil.gateway.security.admission.ClientIdentity;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -18,6 +20,7 @@ public final class Dispatcher {
     private final HandlerTable handlers;
     private final BucketLookup buckets;
     private final S3RequestAuthorizer authorizer;
+    private final ListingLimiter listings;
     private final List<RequestGate> gates;
     private final List<RequestForwarder> forwarders;
 
@@ -25,6 +28,7 @@ public final class Dispatcher {
             HandlerTable handlers,
             BucketLookup buckets,
             S3RequestAuthorizer authorizer,
+            ListingLimiter listings,
             List<RequestGate> gates,
             List<RequestForwarder> forwarders) {
         this.gates = List.copyOf(gates);
@@ -32,6 +36,7 @@ public final class Dispatcher {
         this.handlers = handlers;
         this.buckets = buckets;
         this.authorizer = authorizer;
+        this.listings = listings;
     }
 
     /** @param resolved receives the request with its bucket before the caller is authorized */
@@ -59,7 +64,10 @@ public final class Dispatcher {
         S3OperationHandler handler =
                 handlers.find(context.operation()).orElseThrow(() -> notImplemented(context.operation()));
         try {
-            return handler.handle(request);
+            return context.operation().isListing() && !context.operation().waitsForEvents()
+                    ? listings.run(
+                            ClientIdentity.of(context.caller(), context.isPresigned()), () -> handler.handle(request))
+                    : handler.handle(request);
         } catch (ServiceFailure e) {
             throw S3ErrorExtraElements.of(request).addTo(ServiceFailureConverter.translate(e));
         } catch (S3ErrorException e) {

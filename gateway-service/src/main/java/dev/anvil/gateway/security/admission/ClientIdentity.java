@@ -1,5 +1,6 @@
 package dev.anvil.gateway.security.admission;
 
+import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.UserId;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -32,6 +33,13 @@ public record ClientIdentity(Kind kind, @Nullable UserId user, String address) {
 
     public static ClientIdentity of(UserId user) {
         return new ClientIdentity(Kind.SIGNED, user, "");
+    }
+
+    public static ClientIdentity of(Caller caller, boolean presigned) {
+        return switch (caller) {
+            case Caller.Anonymous _ -> ANONYMOUS;
+            case Caller.User user -> presigned ? presignedBy(user.id()) : of(user.id());
+        };
     }
 
     public static ClientIdentity presignedBy(UserId user) {

@@ -75,6 +75,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -274,6 +275,16 @@ final class ApiTest {
         assertThatThrownBy(() -> put("none", "cat", new byte[12], 6, null).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("NOT_FOUND");
         assertThat(gateway.drives.shards()).isZero();
+    }
+
+    @Test
+    void listingsCountForTheLimitOfTheirUser() {
+        createBucket("photos");
+        UserId user =
+                Objects.requireNonNull(credentials.get("APPAPPAPPAPPAPPAPPAP")).user();
+
+        gateway.duringListingsOf(UserId.create(), this::listPhotos);
+        gateway.duringListingsOf(user, () -> assertRefused(Status.Code.UNAVAILABLE, this::listPhotos));
     }
 
     @Test

@@ -24,6 +24,7 @@ import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.protocol.http.ClientAddressResolver;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.Authorizer;
@@ -143,7 +144,8 @@ public final class MemoryApi implements AutoCloseable {
                                 gateway.uploads,
                                 retry,
                                 gateway.blocks,
-                                admission)
+                                admission,
+                                gateway.part(ListingLimiter.class))
                         .bindService()))
                 .addService(new RecentRequestsGrpcService(metadataChannel))
                 .addServices(MemoryAdministration.services(gateway, metadataChannel, directory, identities))

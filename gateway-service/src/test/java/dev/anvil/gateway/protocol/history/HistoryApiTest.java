@@ -27,6 +27,7 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.protocol.grpc.ApiCaller;
 import dev.anvil.gateway.protocol.grpc.AuthorizingBucketLookup;
 import dev.anvil.gateway.protocol.sts.BranchCredentialIssuer;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Caller;
@@ -80,6 +81,7 @@ class HistoryApiTest {
             new InvalidationListeners(List.of()),
             new BranchCredentialIssuer(tokens, gateway.clock),
             gateway.clock,
+            gateway.part(ListingLimiter.class),
             new ObjectSearch(
                     metadata,
                     new AuthorizingBucketLookup(gateway.buckets, gateway.part(Authorizer.class), MemoryGateway.REGION),
@@ -118,6 +120,18 @@ class HistoryApiTest {
     @AfterEach
     void close() {
         gateway.close();
+    }
+
+    @Test
+    void readingTheHistoryCountsAsAListing() {
+        ApiCaller caller = user("acme", "*|*");
+        gateway.duringListingsOf(caller.user().id(), () -> {
+            for (String method : List.of("GetHistory", "Diff", "ListSnapshots")) {
+                assertThatThrownBy(() -> call(caller, method, "bucket: 'photos'"))
+                        .hasMessageContaining("Too many of your listings");
+            }
+            call(caller, "CreateSnapshot", "bucket: 'photos'");
+        });
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.anvil.gateway.protocol.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.protocol.s3.logging.AccessLogCollector;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
+import dev.anvil.gateway.security.admission.ListingLimiter;
 import dev.anvil.gateway.security.admission.LoadRefusals;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.identityprovider.AccountOidcProviderSource;
@@ -226,11 +227,13 @@ final class TestGateway implements AutoCloseable {
                 HandlerTable handlers,
                 BucketLookup buckets,
                 S3RequestAuthorizer authorizer,
+                ListingLimiter listings,
                 ObjectProvider<RequestForwarder> forwarders) {
             return new Dispatcher(
                     handlers,
                     buckets,
                     authorizer,
+                    listings,
                     List.of(),
                     forwarders.stream().toList());
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.model.ShortPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +38,20 @@ final class ListingTest {
         return reply.xml().children("CommonPrefixes").stream()
                 .map(object -> object.text("Prefix").orElseThrow())
                 .toList();
+    }
+
+    @Test
+    void runningListingsDelayOnlyFurtherListingsOfTheirUser() {
+        Caller.User busy = MemoryGateway.user("acme", new ShortPolicy("*", "*"));
+        gateway.duringListingsOf(busy.id(), () -> {
+            assertThat(gateway.send("GET", "/photos").status()).isEqualTo(200);
+            gateway.as(busy);
+            assertThat(List.of("/photos", "/photos?list-type=2", "/photos?versions", "/photos?uploads", "/"))
+                    .map(path -> gateway.send("GET", path).code())
+                    .containsOnly("SlowDown");
+            assertThat(gateway.send("GET", "/photos/a").status()).isEqualTo(200);
+        });
+        assertThat(gateway.send("GET", "/photos").status()).isEqualTo(200);
     }
 
     @Test
