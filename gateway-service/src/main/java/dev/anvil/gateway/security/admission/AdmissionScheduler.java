@@ -112,8 +112,8 @@ final class AdmissionScheduler {
     }
 
     /**
-     * Returns whether a long transfer may begin. The first one of a client always may. So may one that can take the room
-     * of a dominant address, which it does only if it turns out to need it.
+     * Returns whether a long transfer may begin. The first one of a client always may. So may one that can take the
+     * room of a dominant address, which it does only when it cannot be parked otherwise.
      */
     boolean mayBegin(Ticket ticket) {
         if (ledger.hasRoom(ticket, 0, TOLERANCE_AT_START)) {
@@ -131,8 +131,7 @@ final class AdmissionScheduler {
             throw new IllegalStateException("a transfer without a permit cannot be parked");
         }
         if (!ledger.hasRoom(ticket, bytes, TOLERANCE_LATER) || !ledger.isFree(bytes)) {
-            // Short downloads do not ask whether they may begin, so stalled ones could otherwise keep the room for a
-            // day.
+            // Short downloads do not call mayBegin, so stalled ones could otherwise keep the room for a day.
             Predicate<Ticket> makesRoom = parked -> connections.makesRoom(parked, ticket, TOLERANCE_LATER);
             Ticket stalled = eviction.forRoom(ticket.share, makesRoom);
             var _ = evict(stalled != null ? stalled : EvictionRule.ofDominantAddress(ticket, makesRoom));

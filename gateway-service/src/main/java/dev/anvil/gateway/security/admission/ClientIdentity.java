@@ -46,7 +46,7 @@ public record ClientIdentity(Kind kind, @Nullable UserId user, String address) {
         return new ClientIdentity(Kind.PRESIGNED, user, "");
     }
 
-    /** @param ipAddress the address of the sender, after trusted proxies */
+    /** Returns this client with the address of the sender, which is the one after trusted proxies. */
     public ClientIdentity from(String ipAddress) {
         return new ClientIdentity(kind, user, networkOf(ipAddress));
     }

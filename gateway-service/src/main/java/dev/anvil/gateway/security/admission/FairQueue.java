@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * among equals it is the one that has waited for longest. Not thread-safe.
  */
 final class FairQueue {
-    /** One decision compares at most this many owners or addresses: those that have not been served for the longest time. */
+    /** One decision compares at most this many owners or addresses, beginning with the least recently served. */
     private static final int MAX_COMPARED = 128;
 
     private final Function<Ticket, ?> ownerOf;

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the requests that this gateway has recently answered with {@code SlowDown}, and the sender of most of them. They
- * do not count as failures of the store, because any stranger can cause them.
+ * Reports the requests that this gateway has recently answered with {@code SlowDown}, and the sender of most of them.
+ * They do not count as failures of the store, because any stranger can cause them.
  */
 public final class LoadRefusals implements FindingSource {
     static final int MIN_REFUSALS = 100;
@@ -40,7 +40,7 @@ public final class LoadRefusals implements FindingSource {
         this.clock = clock;
     }
 
-    /** @param presigned whether the caller has only signed the URL or the form, and may not be the sender */
+    /** Counts a refusal. The caller of a presigned request has only signed it, and need not be its sender. */
     public void add(@Nullable Caller caller, boolean presigned, String ipAddress) {
         String name = caller instanceof Caller.User user
                 ? (presigned ? "links or forms of " : "") + user.tenant().name() + "/" + user.name()
@@ -83,7 +83,7 @@ public final class LoadRefusals implements FindingSource {
                 QuantityFormat.count(total, "request", "requests") + " were told to slow down in the last five minutes",
                 "On " + node + ", the largest part came from " + most.getKey().caller() + " at "
                         + most.getKey().address() + ": " + QuantityFormat.count(most.getValue(), "request", "requests")
-                        + ". See \"Requests fail\" in docs/operations/troubleshooting.md for the limits that cause this.",
+                        + ". See \"Requests fail\" in docs/operations/troubleshooting.md for the causes.",
                 "/requests?status=FAILED"));
     }
 }

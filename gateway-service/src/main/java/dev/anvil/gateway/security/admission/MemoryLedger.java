@@ -1,6 +1,5 @@
 package dev.anvil.gateway.security.admission;
 
-import dev.anvil.gateway.security.admission.Demand.Holding;
 import dev.anvil.model.TenantId;
 import java.util.HashMap;
 import java.util.Map;
@@ -134,28 +133,31 @@ final class MemoryLedger {
 
     boolean mayQueue(Ticket ticket) {
         Share share = ticket.share;
-        int alike = share.queuedByHolding[ticket.holding.ordinal()];
         return switch (ticket.holding) {
             case NOTHING -> true;
             case CONNECTION ->
                 ticket.transfer.cost().bytes() == 0
                         || share.queuedBytes == 0
                         || (share.mayHold(share.queuedBytes, memory.roomBytes()) && connections.mayQueue(share));
-            case REQUEST_DATA -> alike < limit();
+            case REQUEST_DATA -> share.queuedWithData < limit();
             // These requests hold permits. If all of them could wait, they would wait for each other.
-            case PART_OF_RESPONSE -> alike < fraction(16);
+            case PART_OF_RESPONSE -> share.queuedResponses < fraction(16);
         };
     }
 
     /** @param sign 1 when the request joins the queue, and -1 when it leaves */
     void countQueued(Ticket ticket, int sign) {
         ticket.queued = sign > 0;
-        ticket.share.queuedByHolding[ticket.holding.ordinal()] += sign;
-        if (ticket.holding == Holding.CONNECTION) {
-            long bytes = sign * ticket.transfer.cost().bytes();
-            queuedBytes += bytes;
-            ticket.share.queuedBytes += bytes;
-            connections.countQueued(ticket, sign);
+        switch (ticket.holding) {
+            case NOTHING -> {}
+            case CONNECTION -> {
+                long bytes = sign * ticket.transfer.cost().bytes();
+                queuedBytes += bytes;
+                ticket.share.queuedBytes += bytes;
+                connections.countQueued(ticket, sign);
+            }
+            case REQUEST_DATA -> ticket.share.queuedWithData += sign;
+            case PART_OF_RESPONSE -> ticket.share.queuedResponses += sign;
         }
     }
 

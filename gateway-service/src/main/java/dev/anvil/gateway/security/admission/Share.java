@@ -1,6 +1,5 @@
 package dev.anvil.gateway.security.admission;
 
-import dev.anvil.gateway.security.admission.Demand.Holding;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,7 +16,6 @@ final class Share {
     final ClientIdentity client;
     final ConnectionLedger.Count connections = new ConnectionLedger.Count();
     final ParkedByAddress parkedByAddress = new ParkedByAddress();
-    final int[] queuedByHolding = new int[Holding.values().length];
 
     /** Transfers read these two numbers without the lock of the {@link Admission}. */
     final AtomicInteger parkedTransfers = new AtomicInteger();
@@ -31,6 +29,8 @@ final class Share {
 
     int openTickets;
     int permits;
+    int queuedWithData;
+    int queuedResponses;
     long queuedBytes;
     long parkedBytes;
 

@@ -165,8 +165,8 @@ class AdmissionIT {
     void refusalsAreReportedWithTheirUserAndAddress() throws IOException {
         String key = "ANVILFLOODACCESSKEY0";
         Credential flooder = gateway.store().addUser(key, SECRET, "*|*");
-        try (RawClient client = new RawClient(gateway.s3Port(), "127.0.0.9")) {
-            for (int sent = 0, refused = 0; refused < 100 && sent < 10_000; sent++) {
+        for (int sent = 0, refused = 0; refused < 100 && sent < 10_000; sent++) {
+            try (RawClient client = new RawClient(gateway.s3Port(), "127.0.0.9")) {
                 client.send(RawClient.signed("HEAD", "127.0.0.1", "/public", key, SECRET, ""));
                 refused += client.receive(true).status() == 503 ? 1 : 0;
             }

@@ -90,7 +90,7 @@ class AdmissionSimulationTest {
             maxPermits = random.nextInt(8, 33);
             maxQueries = random.nextInt(1, 5);
             maxConnections = random.nextInt(30, 400);
-            memory = new ClientMemory(2 * maxPermits * ClientMemory.PLACE_BYTES, 8, maxPermits);
+            memory = new ClientMemory(2L * maxPermits * ClientMemory.PLACE_BYTES, 8, maxPermits);
             scheduler = new AdmissionScheduler(memory, maxConnections, maxQueries, () -> nanos);
             flooders.add(ClientIdentity.presignedBy(user(0)));
             for (int number = random.nextInt(1, 4); number > 0; number--) {
@@ -168,7 +168,7 @@ class AdmissionSimulationTest {
                         share.permits == sum[0] && share.parkedBytes == sum[1] && share.queuedBytes == sum[2],
                         "the numbers of each client add up");
                 require(share.isOfUser() || share.permits <= maxPermits / 2, "strangers get half of the permits");
-                require(share.queuedByHolding[Holding.REQUEST_DATA.ordinal()] <= maxPermits, "queued data is limited");
+                require(share.queuedWithData <= maxPermits, "queued data is limited");
             });
         }
 

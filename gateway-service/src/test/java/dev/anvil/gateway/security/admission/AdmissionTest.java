@@ -655,8 +655,10 @@ class AdmissionTest {
             if (i < 3) {
                 assertThat(crowd).noneMatch(upload -> upload.transfer.isEvicted());
             }
-            assertThat(visitor.place.park(1 << 20) || visitor.place.park(1 << 20))
-                    .isTrue();
+            // An attempt that fails ends a transfer of the crowd, so that the next one finds room.
+            if (!visitor.place.park(1 << 20)) {
+                assertThat(visitor.place.park(1 << 20)).isTrue();
+            }
         }
 
         assertThat(crowd).filteredOn(upload -> upload.transfer.isEvicted()).hasSizeBetween(1, 25);
