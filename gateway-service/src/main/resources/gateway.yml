@@ -19,14 +19,8 @@ spring:
         grace-period: 20s
   lifecycle:
     timeout-per-shutdown-phase: 25s
-  # GatewayServlet handles all requests. Filters, error pages and parsers of Spring MVC must not change them.
   autoconfigure:
     exclude:
-      - org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration
-      - org.springframework.boot.webmvc.autoconfigure.WebMvcObservationAutoConfiguration
-      - org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration
-      - org.springframework.boot.servlet.autoconfigure.HttpEncodingAutoConfiguration
-      - org.springframework.boot.servlet.autoconfigure.MultipartAutoConfiguration
       # On the class path only if metadata-service runs in the same process.
       - org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
       - org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration
@@ -40,13 +34,13 @@ spring:
       - org.springframework.boot.data.autoconfigure.metrics.DataRepositoryMetricsAutoConfiguration
       - org.springframework.boot.data.autoconfigure.web.DataWebAutoConfiguration
 
+# Tomcat serves only the actuator. S3 and gRPC have their own addresses, see below.
 server:
+  address: ${ANVIL_GATEWAY_MANAGEMENT_BIND:0.0.0.0}
+  port: ${ANVIL_GATEWAY_MANAGEMENT_PORT:20052}
   shutdown: graceful
 
 management:
-  server:
-    address: ${ANVIL_GATEWAY_MANAGEMENT_BIND:0.0.0.0}
-    port: ${ANVIL_GATEWAY_MANAGEMENT_PORT:20052}
   endpoint:
     health:
       group:
@@ -57,6 +51,8 @@ logging:
   level:
     # Readers cancel a stream when they have the data that they need. Netty logs a warning for each cancellation.
     io.grpc.netty.NettyServerHandler: error
+    # A stack trace for each connection that ends with a malformed frame, which any client can send.
+    io.grpc.netty.NettyServerTransport.connections: warn
     # The clients of brokers log their settings and each attempt to connect. The gateway reports an outage in one line.
     org.apache.kafka: "off"
     com.rabbitmq: "off"

@@ -6,6 +6,8 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads blobs, even if some of their shards are missing. {@link StripeReader} provides the stripes. Thread-safe. */
 public final class BlobReader {
@@ -100,14 +102,16 @@ public final class BlobReader {
     private static void send(Stripe stripe, StripeLayout stripes, ByteRange range, BlobSink sink) throws IOException {
         long start = stripes.startOf(stripe.number());
         long end = start + stripes.bytesIn(stripe.number());
+        List<ByteBuffer> units = new ArrayList<>(stripes.dataUnits());
         for (int slot = 0; slot < stripes.dataUnits(); slot++) {
             long unitStart = start + (long) slot * stripe.unitLength();
             long from = Math.max(unitStart, range.offset());
             long to = Math.min(Math.min(unitStart + stripe.unitLength(), end), range.end());
             if (from < to) {
-                sink.write(stripe.bytes(slot).slice((int) (from - unitStart), (int) (to - from)));
+                units.add(stripe.bytes(slot).slice((int) (from - unitStart), (int) (to - from)));
             }
         }
+        sink.write(units.toArray(ByteBuffer[]::new));
     }
 
     private static void sendCopy(Stripe stripe, StripeLayout stripes, ByteRange range, BlobSink sink)

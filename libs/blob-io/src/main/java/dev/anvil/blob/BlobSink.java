@@ -10,6 +10,13 @@ import java.nio.channels.WritableByteChannel;
 public interface BlobSink {
     void write(ByteBuffer bytes) throws IOException;
 
+    /** Receives the units of a stripe together, for sinks that pay for each call. */
+    default void write(ByteBuffer[] units) throws IOException {
+        for (ByteBuffer unit : units) {
+            write(unit);
+        }
+    }
+
     /** Passes buffers directly to streams that are also channels, and as arrays to others. */
     static BlobSink to(OutputStream out) {
         if (!(out instanceof WritableByteChannel channel)) {

@@ -87,6 +87,8 @@ public final class InstanceLogFile {
         context.getLogger("io.grpc.internal.ManagedChannelImpl").setLevel(Level.ERROR);
         context.getLogger("io.netty.handler.codec.http2").setLevel(Level.WARN);
         context.getLogger("org.springframework.web.servlet.PageNotFound").setLevel(Level.ERROR);
+        // As in gateway.yml.
+        context.getLogger("io.grpc.netty.NettyServerTransport.connections").setLevel(Level.WARN);
         // As in console.yml.
         context.getLogger("org.apache.catalina.loader.WebappClassLoaderBase").setLevel(Level.ERROR);
     }

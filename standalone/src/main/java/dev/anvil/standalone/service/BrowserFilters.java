@@ -1,5 +1,6 @@
 package dev.anvil.standalone.service;
 
+import dev.anvil.gateway.protocol.http.BrowserRules;
 import dev.anvil.standalone.https.AcmeSettings;
 import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.UpSettings;
@@ -10,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -47,18 +50,21 @@ final class BrowserFilters {
         return properties;
     }
 
+    /** The gateway takes the rules themselves, and servlets such as the console take filters. */
     static void register(GenericApplicationContext context, Map<String, String> properties) {
-        String domains = properties.get(LOCAL_DOMAINS);
-        if (domains != null) {
-            registerFirst(context, "localNamesOnly", localNamesOnly(domains));
+        Optional<Function<String, Optional<String>>> refusal =
+                Optional.ofNullable(properties.get(LOCAL_DOMAINS)).map(BrowserFilters::refusalOfForeignNames);
+        Optional<String> hsts = Optional.ofNullable(properties.get(HSTS));
+        if (properties.containsKey(ServiceProperties.S3_ADDRESS)) {
+            BrowserRules rules = new BrowserRules(refusal.orElse(_ -> Optional.empty()), hsts);
+            RunningService.register(context, "browserRules", BrowserRules.class, () -> rules);
+            return;
         }
-        String hsts = properties.get(HSTS);
-        if (hsts != null) {
-            registerFirst(context, "hsts", hsts(hsts));
-        }
+        refusal.ifPresent(rule -> registerFirst(context, "localNamesOnly", refusing(rule)));
+        hsts.ifPresent(value -> registerFirst(context, "hsts", hsts(value)));
     }
 
-    /** The gateway and the console reset a response before they send an error. */
+    /** The console resets a response before it sends an error. */
     private static Filter hsts(String value) {
         return (request, response, chain) -> {
             if (!request.isSecure()) {
@@ -84,22 +90,30 @@ final class BrowserFilters {
     }
 
     /** A web page can reach a loopback address under its own name, by DNS rebinding. */
-    private static Filter localNamesOnly(String domains) {
+    private static Function<String, Optional<String>> refusalOfForeignNames(String domains) {
         List<String> suffixes = Stream.of(domains.toLowerCase(Locale.ROOT).split(",", -1))
                 .filter(domain -> !domain.isBlank())
                 .map(domain -> "." + domain.strip())
                 .toList();
+        return name -> {
+            String host = name.toLowerCase(Locale.ROOT);
+            return IP_ADDRESS.matcher(host).matches() || suffixes.stream().anyMatch(("." + host)::endsWith)
+                    ? Optional.empty()
+                    : Optional.of("A store with the published key accepts only local host names. Use localhost,"
+                            + " or set your own ANVIL_ADMIN_CLIENT_ID and ANVIL_ADMIN_CLIENT_SECRET.");
+        };
+    }
+
+    private static Filter refusing(Function<String, Optional<String>> refusalOfHost) {
         return (request, response, chain) -> {
-            String host = request.getServerName().toLowerCase(Locale.ROOT);
-            if (IP_ADDRESS.matcher(host).matches() || suffixes.stream().anyMatch(("." + host)::endsWith)) {
+            Optional<String> refusal = refusalOfHost.apply(request.getServerName());
+            if (refusal.isEmpty()) {
                 chain.doFilter(request, response);
                 return;
             }
             ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_FORBIDDEN);
             response.setContentType("text/plain");
-            response.getWriter()
-                    .println("A store with the published key accepts only local host names. Use localhost,"
-                            + " or set your own ANVIL_ADMIN_CLIENT_ID and ANVIL_ADMIN_CLIENT_SECRET.");
+            response.getWriter().println(refusal.get());
         };
     }
 }

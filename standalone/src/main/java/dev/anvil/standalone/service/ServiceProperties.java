@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * override the node's settings. What is the same at every start is in {@code one-process.yml}.
  */
 record ServiceProperties(UpSettings settings, Secrets secrets) {
+    static final String S3_ADDRESS = "anvil.gateway.s3-address";
+
     /** The address at which the services of this process listen for each other. */
     static final String LOOPBACK = "127.0.0.1";
 
@@ -87,11 +89,11 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         Map<String, String> properties = common(ServiceRole.GATEWAY);
         putPeers(properties, addresses);
         putKeys(properties);
-        putServer(properties, "management.server", settings.management());
+        putServer(properties, "server", settings.management());
         properties.put("jwt.secret", secrets.jwt());
         properties.put("anvil.gateway.public-address", settings.cluster().publicApi());
         properties.put("anvil.gateway.api-address", settings.api().toString());
-        properties.put("anvil.gateway.s3-address", settings.s3().toString());
+        properties.put(S3_ADDRESS, settings.s3().toString());
         properties.putAll(settings.https().variables(settings.folder()));
         properties.putAll(BrowserFilters.properties(settings));
         return properties;

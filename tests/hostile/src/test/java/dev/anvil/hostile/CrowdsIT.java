@@ -54,6 +54,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -63,8 +64,8 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 /** An instance with 2 GiB serves thousands of honest clients, and its account covers the heap that they use. */
 @RunsIn(Level.CROWDS)
 @ParameterizedClass
-@ValueSource(strings = {"http", "https"})
-@SuppressWarnings("NullAway.Init") // The static fields are set before each scheme.
+@CsvSource({"http, --s3", "https, --s3", "http, --api", "https, --api"})
+@SuppressWarnings("NullAway.Init") // The static fields are set before each scheme and port.
 class CrowdsIT {
     private static final String OK = "HTTP/1.1 200";
     private static final byte[] CONTENT = new byte[8 << 20];
@@ -74,7 +75,7 @@ class CrowdsIT {
     /** The rest of the 2 GiB is for PostgreSQL and the console. */
     private static final long MAX_RESIDENT_MIB = 1_700;
 
-    /** Caches, metrics and Tomcat's unused processors. */
+    /** Caches, metrics and the pools of buffers. */
     private static final long OTHER_HEAP_MIB = 32;
 
     private static Instance up;
@@ -83,8 +84,12 @@ class CrowdsIT {
     private static Duration usual;
     private static long idleHeapMiB;
 
-    @Parameter
+    @Parameter(0)
     String scheme = "";
+
+    /** The option that sets the address of the port. */
+    @Parameter(1)
+    String port = "";
 
     private final CountDownLatch finish = new CountDownLatch(1);
     private final List<Future<?>> members = new ArrayList<>();
@@ -97,12 +102,12 @@ class CrowdsIT {
     }
 
     @BeforeParameterizedClassInvocation
-    static void start(String scheme, @TempDir Path folder) throws Exception {
+    static void start(String scheme, String port, @TempDir Path folder) throws Exception {
         Map<String, String> settings =
                 new HashMap<>(Map.of("ANVIL_MEMORY", "2GiB", "ANVIL_JAVA_OPTS", "-XX:MarkSweepDeadRatio=0"));
         sockets = scheme.equals("https") ? useTls(folder, settings) : SocketFactory.getDefault();
         String address = "127.0.0.1:" + FreePorts.one();
-        up = Instance.up(folder.resolve("data"), settings, "--s3", address);
+        up = Instance.up(folder.resolve("data"), settings, port, address);
         user = new SigV4(
                 URI.create(scheme + "://" + address), up.keys().id(), up.keys().secret(), up.region());
         new Random(Seed.value()).nextBytes(CONTENT);
@@ -468,7 +473,8 @@ class CrowdsIT {
             overloaded = overloaded.plus(timePerThousand(completed, 20 * places).dividedBy(turns));
         }
         disperse();
-        System.out.println(scheme + ": 1,000 GETs take " + best + ", and " + overloaded + " in an overload");
+        System.out.println(
+                scheme + " " + port + ": 1,000 GETs take " + best + ", and " + overloaded + " in an overload");
         Latency.assertAtMost(
                 "1,000 GETs in an overload", overloaded, best.multipliedBy(10).dividedBy(8));
     }
@@ -559,7 +565,7 @@ class CrowdsIT {
         long resident = Footprint.of(process()).residentMiB();
         System.out.printf(
                 "%s, %d %s: %d MiB of heap, %d charged, %d resident; a small GET takes %s instead of %s%n",
-                scheme, members.size(), crowd, heap, charged, resident, beside, usual);
+                scheme + " " + port, members.size(), crowd, heap, charged, resident, beside, usual);
         assertThat(heap).as(() -> Footprint.largestClasses(process())).isLessThan(charged + OTHER_HEAP_MIB);
         assertThat(resident).isLessThan(MAX_RESIDENT_MIB);
         Latency.assertAtMost("A small GET beside the " + crowd, beside, usual.multipliedBy(5));

@@ -64,7 +64,7 @@ class HostileClientsIT {
     /** Three quarters of {@code -Xmx}. A fuller heap is collected too often. */
     private static final long MAX_LIVE_HEAP_MIB = 384;
 
-    /** The process itself, the buffers that Tomcat and the pools keep, and the caches. */
+    /** The process itself, the buffers that the pools keep, and the caches. */
     private static final long MAX_LIVE_HEAP_AFTERWARDS_MIB = 200;
     /** The connections of all ports at their limits. Drives fail if the process cannot open files. */
     private static final long MAX_DESCRIPTORS = 4_000;

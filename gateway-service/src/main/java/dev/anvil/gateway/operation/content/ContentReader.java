@@ -240,10 +240,10 @@ public final class ContentReader {
     private void readSome(BlobLayout blob, @Nullable DataKey key, ByteRange range, Progress progress)
             throws IOException {
         if (key == null) {
-            reader.read(blob, range, progress.singleUnits, progress::write, damageListener);
+            reader.read(blob, range, progress.singleUnits, progress, damageListener);
         } else {
-            DecryptingSink sink = key.decryptingSink(blob.blob(), blob.length(), range, progress::write);
-            reader.read(blob, sink.encryptedRange(), progress.singleUnits, sink::write, damageListener);
+            DecryptingSink sink = key.decryptingSink(blob.blob(), blob.length(), range, progress);
+            reader.read(blob, sink.encryptedRange(), progress.singleUnits, sink, damageListener);
         }
     }
 
@@ -265,7 +265,7 @@ public final class ContentReader {
     }
 
     /** The position of the next byte. */
-    private static final class Progress {
+    private static final class Progress implements BlobSink {
         private final BlobSink out;
         private final long end;
         private long next;
@@ -285,16 +285,30 @@ public final class ContentReader {
             heldBytes = layoutBytes;
         }
 
-        void write(ByteBuffer bytes) throws IOException {
-            int length = bytes.remaining();
+        @Override
+        public void write(ByteBuffer bytes) throws IOException {
+            write(new ByteBuffer[] {bytes});
+        }
+
+        @Override
+        public void write(ByteBuffer[] units) throws IOException {
+            int length = remainingIn(units);
             if (paced == null) {
-                out.write(bytes);
-            } else if (!paced.offer(bytes)) {
-                advance(length - bytes.remaining());
+                out.write(units);
+            } else if (!paced.offer(units)) {
+                advance(length - remainingIn(units));
                 throw new ClientIsBehind();
             }
             advance(length);
             singleUnits = Math.max(0, singleUnits - 1);
+        }
+
+        private static int remainingIn(ByteBuffer[] units) {
+            int bytes = 0;
+            for (ByteBuffer unit : units) {
+                bytes += unit.remaining();
+            }
+            return bytes;
         }
 
         private void advance(int bytes) {

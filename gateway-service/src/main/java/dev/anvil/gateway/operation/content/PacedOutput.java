@@ -12,7 +12,7 @@ public interface PacedOutput {
     boolean isCrowded();
 
     /** Takes all bytes or a part. After false, the caller must release its buffers and call {@link #awaitClient}. */
-    boolean offer(ByteBuffer bytes) throws IOException;
+    boolean offer(ByteBuffer[] units) throws IOException;
 
     /** @param heldBytes the memory that the caller keeps meanwhile */
     void awaitClient(long heldBytes) throws IOException;

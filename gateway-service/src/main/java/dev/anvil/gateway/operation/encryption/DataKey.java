@@ -1,5 +1,6 @@
 package dev.anvil.gateway.operation.encryption;
 
+import dev.anvil.blob.BlobSink;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ETag;
@@ -33,8 +34,7 @@ public final class DataKey {
     }
 
     /** Returns a sink that decrypts the chunks containing the range and passes on its plain bytes. */
-    public DecryptingSink decryptingSink(
-            BlobId blob, long encryptedLength, ByteRange plain, DecryptingSink.Receiver receiver) {
+    public DecryptingSink decryptingSink(BlobId blob, long encryptedLength, ByteRange plain, BlobSink receiver) {
         return new DecryptingSink(cipherOf(blob), encryptedLength, plain, receiver);
     }
 

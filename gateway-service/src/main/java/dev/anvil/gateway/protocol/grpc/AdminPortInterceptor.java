@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import dev.anvil.gateway.protocol.http.ListenAddresses;
+import dev.anvil.gateway.protocol.http.server.ListenAddresses;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

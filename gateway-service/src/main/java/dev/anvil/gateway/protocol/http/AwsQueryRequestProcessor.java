@@ -2,6 +2,7 @@ package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
+import dev.anvil.gateway.protocol.http.server.ListenAddresses;
 import dev.anvil.gateway.protocol.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.query.AwsQueryException;

@@ -10,15 +10,16 @@ import dev.anvil.runtime.memory.MemoryBudget;
  * @param bytes the size of the {@link ClientMemory}
  * @param minRequests the places that remain beside any crowd
  * @param requests the places without a crowd
- * @param connections the connections of the S3 port
- * @param relayed the connections from the shared port to Tomcat, which also need the buffers of the relay
+ * @param connections the connections with HTTP/1.1, on all ports together
+ * @param connectionBytes the memory of such a connection while it is idle
+ * @param http2Connections the connections with HTTP/2, which have a memory account of their own
  */
-record ConcurrencyLimits(long bytes, int minRequests, int requests, int connections, int relayed) {
-    /** Tomcat's buffers and objects for a request, and its thread. {@code CrowdsIT} compares it with the heap. */
-    static final long OPEN_REQUEST_BYTES = 68 << 10;
+record ConcurrencyLimits(
+        long bytes, int minRequests, int requests, int connections, long connectionBytes, int http2Connections) {
+    /** Includes the unused objects of gRPC on the shared port. {@code CrowdsIT} compares them with the heap. */
+    private static final long CONNECTION_BYTES = 8 << 10;
 
-    private static final long CONNECTION_BYTES = 3 << 10;
-    private static final long TLS_CONNECTION_BYTES = 10 << 10;
+    private static final long TLS_CONNECTION_BYTES = 14 << 10;
 
     private static final int PERCENT = 74;
     /** What remains for all other purposes if the number of places is set. */
@@ -27,10 +28,8 @@ record ConcurrencyLimits(long bytes, int minRequests, int requests, int connecti
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_CONNECTIONS = 64;
 
-    /** The memory for clients that each relayed connection requires, in the heap and outside. */
-    private static final long HEAP_PER_RELAY = 950 << 10;
-
-    private static final long DIRECT_PER_RELAY = 768 << 10;
+    /** Each connection with HTTP/2 can keep a frame and unsent data in direct memory. */
+    private static final long DIRECT_PER_HTTP2_CONNECTION = 192 << 10;
 
     /**
      * @param maxFiles the limit of open files, of which the drives and the other ports need a part
@@ -51,23 +50,17 @@ record ConcurrencyLimits(long bytes, int minRequests, int requests, int connecti
                 Math.min((bytes - minRequests * ClientMemory.PLACE_BYTES) / 3 / connectionBytes(tls), maxFiles / 8 * 5);
         int connections =
                 maxConnections > 0 ? maxConnections : Math.clamp(affordable, MIN_CONNECTIONS, Integer.MAX_VALUE);
-        long relayed = Math.min(
-                memory.share(MemoryArea.HEAP, 100) / HEAP_PER_RELAY,
-                memory.share(MemoryArea.DIRECT, 100) / DIRECT_PER_RELAY);
+        long http2 = Math.min(memory.share(MemoryArea.DIRECT, 100) / DIRECT_PER_HTTP2_CONNECTION, maxFiles / 8);
         return new ConcurrencyLimits(
                 bytes,
                 minRequests,
                 requests,
                 connections,
-                Math.clamp(Math.min(relayed, maxFiles / 32), Math.min(MIN_CONNECTIONS, connections), connections));
+                connectionBytes(tls),
+                Math.clamp(http2, MIN_CONNECTIONS, Integer.MAX_VALUE));
     }
 
-    static long connectionBytes(boolean tls) {
+    private static long connectionBytes(boolean tls) {
         return tls ? TLS_CONNECTION_BYTES : CONNECTION_BYTES;
-    }
-
-    /** S3 over HTTP/2 can use half of the relayed connections, so watchers and slow transfers get fewer of them. */
-    int relayWeight() {
-        return Math.toIntExact(3L * connections / 2 / relayed);
     }
 }

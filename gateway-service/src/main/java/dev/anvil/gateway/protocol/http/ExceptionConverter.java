@@ -1,5 +1,7 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.protocol.http.server.ClientDisconnectedException;
+import dev.anvil.gateway.protocol.http.server.MalformedBodyException;
 import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -9,8 +11,6 @@ import java.io.UncheckedIOException;
 import java.net.SocketTimeoutException;
 import java.util.EnumSet;
 import java.util.Set;
-import org.apache.catalina.connector.ClientAbortException;
-import org.apache.coyote.BadRequestException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,20 +51,20 @@ final class ExceptionConverter {
         return switch (failure) {
             case S3ErrorException error -> error;
             case ServiceFailure serviceFailure -> ServiceFailureConverter.translate(serviceFailure);
-            case ClientAbortException e -> clientDisconnected(e);
-            case BadRequestException e ->
+            case ClientDisconnectedException e ->
+                new S3ErrorException(S3ErrorCode.INCOMPLETE_BODY, S3ErrorCode.INCOMPLETE_BODY.message(), e);
+            case MalformedBodyException e ->
                 new S3ErrorException(
                         S3ErrorCode.BAD_REQUEST,
                         "The chunks or the trailing headers of the request are malformed or too long.",
                         e);
-            case EOFException e -> clientDisconnected(e);
-            case SocketTimeoutException e -> clientDisconnected(e);
+            case EOFException e -> timedOut(e);
+            case SocketTimeoutException e -> timedOut(e);
             default -> new S3ErrorException(S3ErrorCode.INTERNAL_ERROR, S3ErrorCode.INTERNAL_ERROR.message(), failure);
         };
     }
 
-    /** The client has most likely disconnected and will not read the response. */
-    private static S3ErrorException clientDisconnected(Exception failure) {
+    private static S3ErrorException timedOut(Exception failure) {
         return new S3ErrorException(S3ErrorCode.REQUEST_TIMEOUT, S3ErrorCode.REQUEST_TIMEOUT.message(), failure);
     }
 }

@@ -3,6 +3,8 @@ package dev.anvil.gateway.protocol.http;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.anvil.gateway.backend.catalogue.RegionDirectory;
 import dev.anvil.gateway.operation.body.BodyBufferPool;
+import dev.anvil.gateway.protocol.http.server.ClientConnectionSettings;
+import dev.anvil.gateway.protocol.http.server.ListenAddresses;
 import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientMemory;
@@ -19,8 +21,7 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
-import dev.anvil.runtime.trace.ConditionalOnTracing;
-import dev.anvil.runtime.trace.RequestTracer;
+import dev.anvil.runtime.tls.PublicTlsBundleName;
 import dev.anvil.signature.AnyRegionSetting;
 import dev.anvil.signature.Authenticator;
 import dev.anvil.signature.SigV2Setting;
@@ -39,8 +40,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -66,12 +65,18 @@ class HttpConfiguration {
                 ? system.getMaxFileDescriptorCount()
                 : Integer.MAX_VALUE;
         return ConcurrencyLimits.of(
-                memory, TomcatCustomizer.usesTls(bundles), maxFiles, settings.maxRequests(), settings.maxConnections());
+                memory,
+                bundles.getBundleNames().contains(PublicTlsBundleName.BUNDLE),
+                maxFiles,
+                settings.maxRequests(),
+                settings.maxConnections());
     }
 
     @Bean
-    ClientMemory clientMemory(ConcurrencyLimits limits) {
-        return new ClientMemory(limits.bytes(), limits.minRequests(), limits.requests());
+    ClientMemory clientMemory(ConcurrencyLimits limits, MemoryBudget budget) {
+        ClientMemory memory = new ClientMemory(limits.bytes(), limits.minRequests(), limits.requests());
+        budget.open("requests", MemoryArea.HEAP, memory.totalBytes()).countOutside(memory::usedBytes);
+        return memory;
     }
 
     @Bean
@@ -91,7 +96,9 @@ class HttpConfiguration {
     ClientConnectionSettings clientConnectionSettings(HttpSettings settings, ConcurrencyLimits limits) {
         return new ClientConnectionSettings(
                 settings.clientSilence(),
-                limits.relayed(),
+                limits.connections(),
+                limits.connectionBytes(),
+                limits.http2Connections(),
                 new MinRate(Math.max(1, settings.clientMinRate()), settings.clientSilence()));
     }
 
@@ -158,10 +165,9 @@ class HttpConfiguration {
         return new LoadRefusals(clock);
     }
 
-    /** The shared port accepts more than four times as many busy connections as it relays. */
     @Bean
     WatcherLimits watcherLimits(ConcurrencyLimits limits, ClientMemory memory, MeterRegistry meters) {
-        WatcherLimits watchers = new WatcherLimits(memory, limits.connections() / 2, limits.relayed() * 2);
+        WatcherLimits watchers = new WatcherLimits(memory, limits.connections() / 2, limits.http2Connections() / 2);
         Gauge.builder("anvil.feed.watchers", watchers, WatcherLimits::watchers).register(meters);
         return watchers;
     }
@@ -205,12 +211,6 @@ class HttpConfiguration {
     }
 
     @Bean
-    @ConditionalOnTracing
-    FilterRegistrationBean<TraceFilter> traceFilter(RequestTracer traces) {
-        return new FilterRegistrationBean<>(new TraceFilter(traces));
-    }
-
-    @Bean
     TargetResolver bucketAddressing(HttpSettings settings) {
         return new TargetResolver(settings.s3Domain());
     }
@@ -218,13 +218,5 @@ class HttpConfiguration {
     @Bean
     BooleanSupplier stopping(ApplicationAvailability availability) {
         return () -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC;
-    }
-
-    @Bean
-    ServletRegistrationBean<GatewayServlet> s3Servlet(GatewayServlet servlet) {
-        ServletRegistrationBean<GatewayServlet> registration = new ServletRegistrationBean<>(servlet, "/*");
-        registration.setName("s3");
-        registration.setLoadOnStartup(1);
-        return registration;
     }
 }

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.protocol.http.TargetResolver.ObjectPath;
+
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
 import dev.anvil.gateway.protocol.s3.S3Request;
@@ -12,7 +14,6 @@ import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientIdentity;
 import dev.anvil.gateway.security.admission.Demand;
 import dev.anvil.gateway.security.admission.LoadRefusals;
-import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.admission.Suspension;
 import dev.anvil.gateway.security.admission.WatcherLimits;
@@ -37,8 +38,6 @@ final class HttpRequestState implements AutoCloseable {
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
-    private final ReadPermit readPermit;
-    private final Runnable onAdmitted;
     private Admission.@Nullable Place place;
     private WatcherLimits.@Nullable Reservation watcher;
     private @Nullable LoadRefusals refusals;
@@ -60,15 +59,7 @@ final class HttpRequestState implements AutoCloseable {
     private boolean presigned;
     private @Nullable Integer loggedStatus;
 
-    HttpRequestState(
-            String id,
-            String client,
-            long startNanos,
-            SlowTransferDetector transfer,
-            ReadPermit readPermit,
-            Runnable onAdmitted) {
-        this.readPermit = readPermit;
-        this.onAdmitted = onAdmitted;
+    HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer) {
         this.id = id;
         this.client = client;
         this.startNanos = startNanos;
@@ -114,14 +105,11 @@ final class HttpRequestState implements AutoCloseable {
         Demand demand = place == null ? Demand.REQUEST : Demand.REQUEST_WITH_DATA;
         leave();
         place = admission.enter(identityOf(requester), demand, transfer);
-        place.replace(readPermit);
-        onAdmitted.run();
     }
 
     /** Waits for admission as a request that has not shown any right yet. */
     void awaitAdmissionAsUnverified(Admission admission) {
         leave();
-        readPermit.release();
         place = admission.enter(ClientIdentity.UNVERIFIED.from(client), Demand.REQUEST_WITH_DATA, transfer);
     }
 
@@ -323,18 +311,27 @@ final class HttpRequestState implements AutoCloseable {
     /** Records that the client disconnected before the end of the response. */
     void markClientDisconnected() {
         loggedStatus = CLIENT_CLOSED_REQUEST;
+        errorCode = "ClientDisconnected";
     }
 
-    /** A stream of events ends with its bucket, its rights or the gateway, which is not a failure of the server. */
-    void keepStatusOfWatcher(int sentStatus) {
-        if (watcher != null) {
-            loggedStatus = sentStatus;
+    /**
+     * Records why a response that had begun was aborted. A stream of events ends with its bucket, its rights or the
+     * gateway, which is not a failure of the server.
+     */
+    void markAborted(S3ErrorCode reason) {
+        if (reason == S3ErrorCode.REQUEST_TIMEOUT) {
+            loggedStatus = CLIENT_CLOSED_REQUEST;
+        } else if (watcher == null || (reason.status() >= 500 && reason != S3ErrorCode.SLOW_DOWN)) {
+            loggedStatus = 500;
         }
     }
 
-    /** Returns the status for the log. Tomcat reports 500 if it cannot write to the client. */
-    int loggedStatus(int status) {
-        return loggedStatus == null ? status : loggedStatus;
+    int loggedStatus(int sentStatus) {
+        return loggedStatus == null ? sentStatus : loggedStatus;
+    }
+
+    boolean hasPlace() {
+        return place != null;
     }
 
     Admission.Place place() {

@@ -2,6 +2,7 @@ package dev.anvil.gateway.protocol.http;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
+import dev.anvil.gateway.protocol.http.server.ListenAddresses;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.http.TrustedProxies;
@@ -9,6 +10,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.RegionSettingParser;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -103,9 +105,9 @@ record HttpSettings(
         return new ListenAddresses(resolve(s3Listen()), api.toString(), admin);
     }
 
-    private static InetAddress resolve(HostPort listen) {
+    private static InetSocketAddress resolve(HostPort listen) {
         try {
-            return InetAddress.getByName(listen.host());
+            return new InetSocketAddress(InetAddress.getByName(listen.host()), listen.port());
         } catch (UnknownHostException _) {
             throw new InvalidSettingException(
                     "HTTP_BIND_ADDR", "'" + listen + "'", "give an address of this machine, for example 0.0.0.0:9000");

@@ -1,25 +1,25 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.protocol.http.server.RequestHead;
 import dev.anvil.gateway.protocol.region.ForwardedClientOrigin;
 import dev.anvil.gateway.protocol.region.ForwardedRequestSigner;
 import dev.anvil.gateway.protocol.s3.RequestOrigin;
 import dev.anvil.model.RegionName;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.RequestHeaders;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 
-/** The values of a request, which are read from the servlet API once. */
+/** The values of a request, which are parsed once. */
 record IncomingRequest(
         String method, String rawPath, QueryParameters parameters, RequestHeaders headers, RequestOrigin origin) {
-    static IncomingRequest of(HttpServletRequest request, String scheme, String client, RegionName region) {
-        RequestHeaders headers = TomcatInternalsValve.headers(request);
-        String path = request.getRequestURI();
+    static IncomingRequest of(RequestHead request, String scheme, String client, RegionName region) {
+        RequestHeaders headers = request.headers();
+        String path = request.path();
         String host = headers.first("host").orElse("");
         return new IncomingRequest(
-                request.getMethod(),
+                request.method(),
                 path,
-                QueryParameters.parse(request.getQueryString()),
+                QueryParameters.parse(request.query()),
                 headers,
                 new RequestOrigin(scheme, host, path, client, region, false));
     }

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.operation.body.HttpRequestBody;
+import dev.anvil.gateway.protocol.http.server.ListenAddresses;
 import dev.anvil.gateway.protocol.minio.MinioAdminApi;
 import dev.anvil.gateway.protocol.minio.MinioAdminException;
 import dev.anvil.gateway.protocol.minio.MinioAdminRequest;

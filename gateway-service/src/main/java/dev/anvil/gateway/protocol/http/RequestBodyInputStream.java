@@ -2,11 +2,12 @@ package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.operation.body.HttpRequestBody;
 import dev.anvil.gateway.operation.body.UploadPace;
+import dev.anvil.gateway.protocol.http.server.Exchange;
+import dev.anvil.gateway.protocol.http.server.RequestHead;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.model.io.BulkInputStream;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
@@ -17,19 +18,23 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
     /** Smaller bodies are accepted without room for parking them. */
     private static final int LARGE_BYTES = 1 << 20;
 
-    private final HttpServletRequest request;
+    /** The part of its body that a parked upload receives in advance. */
+    private static final int RECEIVED_BYTES = 16 << 10;
+
+    private final Exchange exchange;
     private final HttpRequestState state;
     private final SlowTransferDetector transfer;
-    private final ClientChannel channel;
     private final TransferPace pace = new TransferPace();
     private @Nullable Boolean crowded;
+    /** The memory of the reader, if it may be parked. */
+    private @Nullable Long heldBytes;
+
     private @Nullable Long parkedNanos;
 
-    RequestBodyInputStream(HttpServletRequest request, HttpRequestState state) throws IOException {
-        this.request = request;
+    RequestBodyInputStream(Exchange exchange, HttpRequestState state) {
+        this.exchange = exchange;
         this.state = state;
         this.transfer = state.transfer();
-        this.channel = TomcatInternalsValve.channel(request);
     }
 
     @Override
@@ -51,28 +56,20 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
     }
 
     @Override
-    public void allowParking(long heldBytes) {
-        if (request.getContentLengthLong() > LARGE_BYTES || request.getContentLengthLong() < 0) {
+    public void allowParking(long bytes) {
+        long length = exchange.request().length();
+        if (length > LARGE_BYTES || length == RequestHead.UNKNOWN_LENGTH) {
             state.place().requireRoom();
         }
-        channel.setInputWait(() -> awaitOrPark(heldBytes + TlsChannel.RECORD_BYTES));
-    }
-
-    private boolean awaitOrPark(long heldBytes) throws IOException {
-        if (parkedNanos == null) {
-            long patience = pace.patienceNanos(state.place());
-            if (patience > 0) {
-                pace.waited(channel.awaitReadable(patience));
-                return true;
-            }
-            parkedNanos = state.place().park(heldBytes) ? System.nanoTime() : null;
-        }
-        return false;
+        heldBytes = bytes + RECEIVED_BYTES;
     }
 
     /** A parked upload fills the buffer, so that it does not need a place for each packet. */
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
         int total = receive(bytes, offset, length);
         if (parkedNanos instanceof Long since) {
             for (int count = total; count > 0 && total < length; total += Math.max(0, count)) {
@@ -80,28 +77,55 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
             }
             parkedNanos = null;
             pace.resume(state.place(), since);
+            exchange.readAhead(true);
         }
         pace.transferred(Math.max(0, total));
         return total;
     }
 
     private int receive(byte[] bytes, int offset, int length) throws IOException {
-        transfer.startWait();
-        int count = 0;
+        int count;
         try {
-            count = request.getInputStream().read(bytes, offset, length);
+            long start = exchange.waitedNanos();
+            while ((count = exchange.read(bytes, offset, length)) == 0) {
+                await(exchange.silenceNanos() - (exchange.waitedNanos() - start));
+            }
         } catch (IOException e) {
             if (transfer.isEvicted()) {
                 throw new S3ErrorException(S3ErrorCode.SLOW_DOWN, S3ErrorCode.SLOW_DOWN.message(), e);
             }
             throw e;
-        } finally {
-            transfer.endWait(Math.max(0, count));
         }
+        transfer.addBytes(Math.max(0, count));
         if (transfer.isTooSlow()) {
-            transfer.abort();
-            throw new SocketTimeoutException("the client sends the request too slowly");
+            throw abort("the client sends the request too slowly");
         }
         return count;
+    }
+
+    /** Waits with the place while the patience lasts, and then without it if there is room. */
+    private void await(long silenceLeftNanos) throws IOException {
+        if (silenceLeftNanos <= 0) {
+            throw abort("the client has stopped sending the request");
+        }
+        if (heldBytes != null && parkedNanos == null) {
+            long patience = pace.patienceNanos(state.place());
+            if (patience > 0) {
+                long before = exchange.waitedNanos();
+                exchange.awaitBody(patience, transfer);
+                pace.waited(exchange.waitedNanos() - before);
+                return;
+            }
+            if (state.place().park(heldBytes)) {
+                parkedNanos = System.nanoTime();
+                exchange.readAhead(false);
+            }
+        }
+        exchange.awaitBody(silenceLeftNanos, transfer);
+    }
+
+    private SocketTimeoutException abort(String reason) {
+        transfer.abort();
+        return new SocketTimeoutException(reason);
     }
 }

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.protocol.http.server.Exchange;
+import dev.anvil.gateway.protocol.http.server.RequestHead;
 import dev.anvil.gateway.protocol.s3.logging.AccessLogCollector;
 import dev.anvil.gateway.security.accesslog.ConsoleRequestFilter;
 import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
@@ -10,7 +12,6 @@ import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.RequestDurationHistogram;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -43,19 +44,21 @@ final class RequestRecorder {
         this.ignoredHeaders = new IgnoredHeaders(meters);
     }
 
-    void record(HttpRequestState state, HttpServletRequest request, int status) {
+    void record(HttpRequestState state, Exchange exchange, ResponseWriter response) {
         if (state.isHealthCheck()) {
             return;
         }
+        RequestHead request = exchange.request();
+        int status = state.loggedStatus(response.status());
         long now = System.nanoTime();
         long nanos = now - state.startNanos();
         String operation = state.operation().orElse(GatewayAccessLogEntry.UNKNOWN);
         String errorCode = state.errorCode().orElse(GatewayAccessLogEntry.UNKNOWN);
-        long receivedBytes = state.bodyWasRead() ? Math.max(0, request.getContentLengthLong()) : 0;
-        long sentBytes = TomcatInternalsValve.sentBytes(request);
+        long receivedBytes = exchange.receivedBytes();
+        long sentBytes = exchange.sentBytes();
         timers.computeIfAbsent(new Outcome(operation, status, errorCode), this::timer)
                 .record(nanos - state.suspendedNanos(), TimeUnit.NANOSECONDS);
-        long nanosToFirstByte = TomcatInternalsValve.committedNanos(request).orElse(now) - state.startNanos();
+        long nanosToFirstByte = response.firstByteNanos().orElse(now) - state.startNanos();
         if (!state.bodyWasRead()) {
             firstByteTimers
                     .computeIfAbsent(operation, this::firstByteTimer)
@@ -67,8 +70,8 @@ final class RequestRecorder {
                 state.id(),
                 state.client(),
                 state.caller().map(GatewayAccessLogEntry::callerName).orElse(GatewayAccessLogEntry.UNKNOWN),
-                request.getMethod(),
-                request.getRequestURI(),
+                request.method(),
+                request.path(),
                 operation,
                 status,
                 errorCode,
@@ -80,7 +83,7 @@ final class RequestRecorder {
         // Every page of the console calls IAM, and changes are in the audit log.
         if ((status >= 400 || state.isForS3())
                 && recent.accepts(status, state.caller().orElse(null), state.client())
-                && !ConsoleRequestFilter.omits(request.getHeader("User-Agent"), operation, status)) {
+                && !ConsoleRequestFilter.omits(request.fields().get("User-Agent"), operation, status)) {
             recent.add(state.describe(entry));
         }
         if (state.request().isPresent() && state.response().isPresent()) {
@@ -88,7 +91,7 @@ final class RequestRecorder {
                     state.request().get(),
                     state.response().get(),
                     new AccessLogCollector.Outcome(
-                            status, errorCode, sentBytes, nanos, nanosToFirstByte, request.getProtocol()));
+                            status, errorCode, sentBytes, nanos, nanosToFirstByte, request.protocol()));
         }
     }
 

@@ -1,16 +1,23 @@
 package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.operation.content.PacedOutput;
+import dev.anvil.gateway.protocol.http.server.Exchange;
+import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.admission.Admission;
-import jakarta.servlet.http.HttpServletRequest;
+import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 
-/** The body of a streamed response, which bypasses the buffers of the servlet API. */
+/**
+ * The body of a streamed response. Small writes are collected, so that a short body leaves as a whole with its head.
+ * Larger ones are sent from the buffers of the caller.
+ */
 final class ResponseBodyOutputStream extends OutputStream implements WritableByteChannel, PacedOutput {
     /** What a parked download keeps at least. Attempts to send it show whether the client still reads. */
     private static final int MIN_KEPT_BYTES = 32 << 10;
@@ -20,19 +27,28 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
     /** A paused download keeps the content of a deleted object on the drives. */
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
-    private final HttpServletRequest request;
-    private final HttpRequestState state;
-    private final ClientChannel channel;
-    private final TransferPace pace = new TransferPace();
-    private ByteBuffer kept = ByteBuffer.allocate(0);
-    private long sentSinceWait;
-    private int largestOffer;
+    private static final byte[] NONE = {};
 
-    ResponseBodyOutputStream(HttpServletRequest request, HttpRequestState state) throws IOException {
-        this.request = request;
+    private final Exchange exchange;
+    private final ResponseWriter writer;
+    private final HttpRequestState state;
+    private final SlowTransferDetector transfer;
+    private final long length;
+    private final TransferPace pace = new TransferPace();
+
+    private byte[] collected = NONE;
+    private int collectedBytes;
+    private byte[] kept = NONE;
+    private long sentSinceWait;
+    private int largestUnit;
+
+    /** @param length may be {@link S3Response#UNKNOWN_LENGTH} */
+    ResponseBodyOutputStream(Exchange exchange, ResponseWriter writer, HttpRequestState state, long length) {
+        this.exchange = exchange;
+        this.writer = writer;
         this.state = state;
-        this.channel = TomcatInternalsValve.channel(request);
-        state.transfer().responseStarted();
+        this.transfer = state.transfer();
+        this.length = length;
     }
 
     @Override
@@ -45,45 +61,60 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
         return state.place().isCrowded();
     }
 
-    /** Content has a known length, so it needs none of Tomcat's filters. */
     @Override
-    public boolean offer(ByteBuffer bytes) throws IOException {
-        TomcatInternalsValve.commit(request);
+    public boolean offer(ByteBuffer[] units) throws IOException {
+        if (length <= ResponseWriter.MAX_WHOLE_BYTES) {
+            for (ByteBuffer unit : units) {
+                var _ = write(unit);
+            }
+            return true;
+        }
+        if (collectedBytes > 0) {
+            flush();
+        }
+        begin();
+        for (ByteBuffer unit : units) {
+            largestUnit = Math.max(largestUnit, unit.remaining());
+            sentSinceWait += unit.remaining();
+        }
+        if (sentSinceWait > MIN_KEPT_BYTES && isCrowded()) {
+            exchange.limitBuffers(transfer);
+        }
         Admission.Place place = state.place();
-        largestOffer = Math.max(largestOffer, bytes.remaining());
-        sentSinceWait += bytes.remaining();
-        if (sentSinceWait > MIN_KEPT_BYTES
-                && (isCrowded() || state.transfer().cost().isRelayed())) {
-            channel.limitSocketBuffer();
-        }
-        int start = bytes.position();
-        boolean sent = channel.trySend(bytes);
-        while (!sent && pace.patienceNanos(place) > 0) {
-            pace.waited(channel.awaitWritable(pace.patienceNanos(place)));
-            sent = channel.trySend(bytes);
-        }
+        boolean sent;
+        do {
+            long bytesBefore = exchange.sentBytes();
+            long waitedBefore = exchange.waitedNanos();
+            sent = exchange.trySend(units, Math.max(0, pace.patienceNanos(place)), transfer);
+            pace.waited(exchange.waitedNanos() - waitedBefore);
+            pace.transferred(Math.toIntExact(exchange.sentBytes() - bytesBefore));
+        } while (!sent && pace.patienceNanos(place) > 0);
         if (!sent) {
-            byte[] rest =
-                    new byte[place.hasAmpleRoom() ? bytes.remaining() : Math.min(bytes.remaining(), MIN_KEPT_BYTES)];
-            bytes.get(rest);
-            kept = ByteBuffer.wrap(rest);
+            keepRestOfUnit(units, place.hasAmpleRoom() ? Integer.MAX_VALUE : MIN_KEPT_BYTES);
         }
-        pace.transferred(bytes.position() - start);
-        TomcatInternalsValve.countSent(request, bytes.position() - start);
-        // The next unit would be read for a socket that takes only a part of it, and then be read again.
-        boolean filled =
-                pace.wasSlow() && channel.isLimited() && sentSinceWait + largestOffer > ClientChannel.REFILL_BYTES;
-        return sent && !filled;
+        // The next unit would be read for a client that takes only a part of it, and then be read again.
+        boolean filled = pace.wasSlow() && exchange.isLimited() && sentSinceWait + largestUnit > Exchange.REFILL_BYTES;
+        return sent && (!filled || exchange.sentBytes() == length);
+    }
+
+    private void keepRestOfUnit(ByteBuffer[] units, int maxBytes) {
+        for (ByteBuffer unit : units) {
+            if (unit.hasRemaining()) {
+                kept = new byte[Math.min(unit.remaining(), maxBytes)];
+                unit.get(kept);
+                return;
+            }
+        }
     }
 
     @Override
     public void awaitClient(long heldBytes) throws IOException {
         Admission.Place place = state.place();
-        ByteBuffer rest = kept;
-        kept = ByteBuffer.allocate(0);
+        ByteBuffer[] rest = {ByteBuffer.wrap(kept)};
+        kept = NONE;
         sentSinceWait = 0;
-        if (!place.park(heldBytes + rest.capacity() + TlsChannel.RECORD_BYTES)) {
-            channel.send(rest);
+        if (!place.park(heldBytes + rest[0].capacity() + exchange.unsentBytes())) {
+            exchange.send(rest, transfer);
             return;
         }
         long start = System.nanoTime();
@@ -91,16 +122,25 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
             if (System.nanoTime() - start > MAX_PAUSE.toNanos()) {
                 throw new SocketTimeoutException("the client has paused for more than " + MAX_PAUSE);
             }
-            channel.awaitDrained(PROBE_INTERVAL);
-        } while (!channel.trySend(rest));
+            exchange.awaitRoom(PROBE_INTERVAL, transfer);
+        } while (!exchange.trySend(rest, 0, transfer));
         pace.resume(place, start);
     }
 
     @Override
     public int write(ByteBuffer bytes) throws IOException {
-        int length = bytes.remaining();
-        TomcatInternalsValve.write(request, bytes);
-        return length;
+        int count = bytes.remaining();
+        if (collectedBytes + count > ResponseWriter.MAX_WHOLE_BYTES) {
+            send(bytes);
+            return count;
+        }
+        if (collectedBytes + count > collected.length) {
+            int doubled = Math.min(2 * collected.length, ResponseWriter.MAX_WHOLE_BYTES);
+            collected = Arrays.copyOf(collected, Math.max(collectedBytes + count, doubled));
+        }
+        bytes.get(collected, collectedBytes, count);
+        collectedBytes += count;
+        return count;
     }
 
     @Override
@@ -109,14 +149,39 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
     }
 
     @Override
-    public void write(byte[] bytes, int offset, int length) throws IOException {
-        write(ByteBuffer.wrap(bytes, offset, length));
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+        var _ = write(ByteBuffer.wrap(bytes, offset, count));
     }
 
     @Override
     public void flush() throws IOException {
-        TomcatInternalsValve.commit(request);
-        channel.flush();
+        send(ByteBuffer.wrap(NONE));
+    }
+
+    private void send(ByteBuffer bytes) throws IOException {
+        begin();
+        exchange.send(new ByteBuffer[] {ByteBuffer.wrap(collected, 0, collectedBytes), bytes}, transfer);
+        collected = NONE;
+        collectedBytes = 0;
+    }
+
+    private void begin() {
+        if (!exchange.hasBegun()) {
+            writer.begin(length);
+        }
+    }
+
+    /** Ends the body after its last write. */
+    void finish() throws IOException {
+        if (!exchange.hasBegun() && (length == collectedBytes || length == S3Response.UNKNOWN_LENGTH)) {
+            byte[] body = collected.length == collectedBytes ? collected : Arrays.copyOf(collected, collectedBytes);
+            writer.respond(collectedBytes, null, List.of(body));
+            return;
+        }
+        if (collectedBytes > 0 || !exchange.hasBegun()) {
+            flush();
+        }
+        exchange.end(transfer);
     }
 
     @Override

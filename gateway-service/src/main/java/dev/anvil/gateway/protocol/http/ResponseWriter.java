@@ -1,70 +1,113 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.gateway.protocol.s3.S3Response.Header;
+
+import dev.anvil.gateway.protocol.http.server.Exchange;
+import dev.anvil.gateway.protocol.http.server.HeaderEncoding;
+import dev.anvil.gateway.protocol.http.server.ResponseHead;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes responses. Every body except the content of objects passes through a {@link ResponseBuffer}. After the first
- * byte, a failure can only be reported by closing the connection.
+ * Writes the response of a request. Every body except the content of objects passes through a {@link ResponseBuffer}.
+ * Until its first byte has left, a response can be replaced by an error.
  */
 final class ResponseWriter {
-    /** Leaves room for the status line and the headers that all responses have. */
-    private static final int MAX_HEADER_BYTES = TomcatCustomizer.MAX_RESPONSE_HEADER_BYTES - 1024;
+    /** Bodies up to this size are copied, and leave after the end of their request. */
+    static final int MAX_WHOLE_BYTES = 32 << 10;
 
-    private final HttpServletRequest request;
-    private final HttpServletResponse response;
-    private final boolean headRequest;
-    private final SlowTransferDetector transfer;
+    /** Responses return the stored headers of an upload. Leaves room for the status line and the common headers. */
+    private static final int MAX_HEADER_BYTES = 63 << 10;
+
+    private final Exchange exchange;
     private final HttpRequestState state;
+    private final List<S3Response.Header> commonHeaders;
+    private final BooleanSupplier stopping;
 
-    ResponseWriter(HttpServletRequest request, HttpServletResponse response, HttpRequestState state) {
-        this.request = request;
-        this.response = response;
-        this.transfer = state.transfer();
+    private int status = 500;
+    private List<S3Response.Header> headers = List.of();
+    private long declaredLength;
+    private @Nullable Long firstByteNanos;
+
+    ResponseWriter(
+            Exchange exchange,
+            HttpRequestState state,
+            List<S3Response.Header> commonHeaders,
+            BooleanSupplier stopping) {
+        this.exchange = exchange;
         this.state = state;
-        this.headRequest = request.getMethod().equals("HEAD");
+        this.commonHeaders = commonHeaders;
+        this.stopping = stopping;
     }
 
-    void write(S3Response s3Response, List<S3Response.Header> additionalHeaders) throws IOException {
-        int headerBytes = size(s3Response.headers());
+    int status() {
+        return status;
+    }
+
+    /** Returns when the response began, by {@link System#nanoTime}, or empty if it leaves as a whole. */
+    OptionalLong firstByteNanos() {
+        return firstByteNanos == null ? OptionalLong.empty() : OptionalLong.of(firstByteNanos);
+    }
+
+    void write(S3Response response) throws IOException {
+        int headerBytes = size(response.headers());
         if (headerBytes > MAX_HEADER_BYTES) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_REQUEST,
                     "The headers of the response would have " + headerBytes + " bytes, but the limit is "
                             + MAX_HEADER_BYTES + ". Please use shorter response-* parameters or metadata.");
         }
-        response.setStatus(s3Response.status());
-        for (S3Response.Header header : s3Response.headers()) {
-            writeHeader(header.name(), header.value());
-        }
-        // The request may have changed something, so headers of CORS that do not fit must not turn it into an error.
-        if (headerBytes + size(additionalHeaders) <= MAX_HEADER_BYTES) {
-            for (S3Response.Header header : additionalHeaders) {
-                writeHeader(header.name(), header.value());
-            }
-        }
-        switch (s3Response.body()) {
-            case S3Response.Body.None _ -> {}
+        setHead(response, headerBytes);
+        switch (response.body()) {
+            case S3Response.Body.None _ -> respond(exchange.request().isHead() ? declaredLength : 0, null, List.of());
             case S3Response.Body.Text text ->
                 writeDocument(out -> out.write(text.text().getBytes(StandardCharsets.UTF_8)), text.trailer());
             case S3Response.Body.Document document -> writeDocument(document.writer(), null);
-            case S3Response.Body.Xml xml -> writeXml(xml);
-            case S3Response.Body.Stream stream -> {
-                response.setContentLengthLong(stream.length());
-                if (!headRequest) {
-                    stream.writer().writeTo(new ResponseBodyOutputStream(request, state));
-                }
+            case S3Response.Body.Xml xml -> {
+                headers.removeIf(header -> header.name().equalsIgnoreCase("content-type"));
+                headers.add(new S3Response.Header("Content-Type", "application/xml"));
+                writeDocument(out -> writeXml(xml, out), null);
             }
+            case S3Response.Body.Stream stream
+            when exchange.request().isHead() -> respond(stream.length(), null, List.of());
+            case S3Response.Body.Stream stream -> {
+                ResponseBodyOutputStream out = new ResponseBodyOutputStream(exchange, this, state, stream.length());
+                stream.writer().writeTo(out);
+                out.finish();
+            }
+        }
+    }
+
+    /** Never waits if the request has no place. */
+    void writeError(S3Response response) {
+        try {
+            write(response);
+        } catch (IOException | S3ErrorException _) {
+            // Only an error with a very long document waits for its client, or for memory.
+            exchange.abort(true);
+        }
+    }
+
+    private void setHead(S3Response response, int headerBytes) {
+        status = response.status();
+        declaredLength = 0;
+        headers = new ArrayList<>(commonHeaders.size() + response.headers().size() + 1);
+        headers.addAll(commonHeaders);
+        response.headers().forEach(this::add);
+        // The request may have changed something, so headers of CORS that do not fit must not turn it into an error.
+        if (headerBytes + size(state.responseHeaders()) <= MAX_HEADER_BYTES) {
+            state.responseHeaders().forEach(this::add);
         }
     }
 
@@ -78,48 +121,48 @@ final class ResponseWriter {
         return bytes;
     }
 
-    private void writeHeader(String name, String value) {
+    private void add(S3Response.Header header) {
+        String name = header.name();
         if (name.equalsIgnoreCase("content-length")) {
-            response.setContentLengthLong(Long.parseLong(value));
-        } else if (name.equalsIgnoreCase("content-type")) {
-            TomcatInternalsValve.setContentType(request, HeaderEncoding.toWire(value));
-        } else if (name.equalsIgnoreCase("x-amz-request-id") || name.equalsIgnoreCase("x-amz-id-2")) {
-            // Replaces the ids of this gateway if another gateway has processed the request.
-            response.setHeader(name, value);
-        } else {
-            response.addHeader(name, HeaderEncoding.toWire(value));
+            declaredLength = Long.parseLong(header.value());
+            return;
         }
+        // The ids of this gateway are replaced if another gateway has processed the request.
+        if (name.equalsIgnoreCase("content-type")
+                || name.equalsIgnoreCase("x-amz-request-id")
+                || name.equalsIgnoreCase("x-amz-id-2")) {
+            headers.removeIf(earlier -> earlier.name().equalsIgnoreCase(name));
+        }
+        headers.add(header);
+    }
+
+    private static void writeXml(S3Response.Body.Xml body, OutputStream out) {
+        XmlWriter xml = new XmlWriter(out);
+        body.document().accept(xml);
+        xml.finish();
     }
 
     private void writeDocument(S3Response.Writer writer, S3Response.@Nullable Header trailer) throws IOException {
         ResponseBuffer document = new ResponseBuffer(state::reserveForResponse);
         writer.writeTo(document);
-        if (trailer != null && !headRequest && request.getProtocol().equals("HTTP/1.1")) {
-            response.setTrailerFields(() -> Map.of(trailer.name(), trailer.value()));
-        } else {
-            response.setContentLengthLong(document.size());
+        if (document.size() <= MAX_WHOLE_BYTES
+                || !state.hasPlace()
+                || exchange.request().isHead()) {
+            respond(document.size(), trailer, document.chunks());
+            return;
         }
-        if (!headRequest) {
-            send(document);
-        }
+        // The request has its places meanwhile, and waiting requests can end the transfer.
+        begin(document.size());
+        exchange.send(document.chunks().stream().map(ByteBuffer::wrap).toArray(ByteBuffer[]::new), state.transfer());
+        exchange.end(state.transfer());
     }
 
-    private void writeXml(S3Response.Body.Xml body) throws IOException {
-        response.setHeader("Content-Type", "application/xml");
-        if (!headRequest) {
-            ResponseBuffer document = new ResponseBuffer(state::reserveForResponse);
-            XmlWriter xml = new XmlWriter(document);
-            body.document().accept(xml);
-            xml.finish();
-            send(document);
-        }
+    void respond(long length, S3Response.@Nullable Header trailer, List<byte[]> body) {
+        exchange.respond(new ResponseHead(status, headers, length, trailer, stopping.getAsBoolean()), body);
     }
 
-    /** The request has its places meanwhile, and waiting requests can end the transfer. */
-    private void send(ResponseBuffer document) throws IOException {
-        transfer.responseStarted();
-        for (byte[] chunk : document.chunks()) {
-            response.getOutputStream().write(chunk);
-        }
+    void begin(long length) {
+        firstByteNanos = System.nanoTime();
+        exchange.begin(new ResponseHead(status, headers, length, null, stopping.getAsBoolean()), state.transfer());
     }
 }

@@ -1,7 +1,4 @@
-/**
- * HTTP connections and the conversion between HTTP and S3. Only this package uses the servlet API: requests are parsed
- * here once, and responses and errors are written here.
- */
+/** The conversion between HTTP and S3: requests are read here once, and responses and errors are written here. */
 @NullMarked
 package dev.anvil.gateway.protocol.http;
 

@@ -198,11 +198,6 @@ public final class Admission {
             }
         }
 
-        /** Releases the permit with which the request was read, and tells its connection where to get the next. */
-        public void replace(ReadPermit permit) {
-            permit.admitted(ticket.share.client.user(), ticket.share.readPermits);
-        }
-
         /** Returns how long the transfer should wait for its client before it is parked. */
         public long patienceNanos() {
             return (placesInUse() < Math.max(1, limit() / 4) ? PARK_AFTER : PARK_AFTER_WHEN_BUSY).toNanos();

@@ -22,7 +22,6 @@ final class AdmissionScheduler {
 
     private static final int TOLERANCE_LATER = 2;
 
-    private final ConnectionLedger connections;
     private final MemoryLedger ledger;
     private final FairQueue requests;
     private final FairQueue queries;
@@ -34,8 +33,7 @@ final class AdmissionScheduler {
     private @Nullable Long fullSinceNanos;
 
     AdmissionScheduler(ClientMemory memory, int maxConnections, int maxQueries, LongSupplier clock) {
-        this.connections = new ConnectionLedger(maxConnections);
-        this.ledger = new MemoryLedger(memory, connections, maxQueries);
+        this.ledger = new MemoryLedger(memory, new ConnectionLedger(maxConnections), maxQueries);
         this.requests = new FairQueue(ticket -> ticket.share, ticket -> ticket.share.permits);
         this.queries = new FairQueue(ticket -> ticket.queryTenant, ledger::queriesOfTenant);
         this.mayRun = ledger::mayRun;
@@ -119,10 +117,9 @@ final class AdmissionScheduler {
         if (ledger.hasRoom(ticket, 0, TOLERANCE_AT_START)) {
             return true;
         }
-        Predicate<Ticket> makesRoom = parked -> connections.makesRoom(parked, ticket, TOLERANCE_AT_START);
-        return evict(eviction.forRoom(ticket.share, makesRoom))
+        return evict(eviction.forRoom(ticket.share))
                 || ticket.share.parkedTransfers.get() == 0
-                || EvictionRule.ofDominantAddress(ticket, makesRoom) != null;
+                || EvictionRule.ofDominantAddress(ticket) != null;
     }
 
     /** Exchanges the permits of a running transfer for these bytes, or returns false if there is no room. */
@@ -132,9 +129,8 @@ final class AdmissionScheduler {
         }
         if (!ledger.hasRoom(ticket, bytes, TOLERANCE_LATER) || !ledger.isFree(bytes)) {
             // Short downloads do not call mayBegin, so stalled ones could otherwise keep the room for a day.
-            Predicate<Ticket> makesRoom = parked -> connections.makesRoom(parked, ticket, TOLERANCE_LATER);
-            Ticket stalled = eviction.forRoom(ticket.share, makesRoom);
-            var _ = evict(stalled != null ? stalled : EvictionRule.ofDominantAddress(ticket, makesRoom));
+            Ticket stalled = eviction.forRoom(ticket.share);
+            var _ = evict(stalled != null ? stalled : EvictionRule.ofDominantAddress(ticket));
             return false;
         }
         release(ticket);

@@ -1,9 +1,6 @@
 package dev.anvil.gateway.security.admission;
 
-/**
- * Counts the connections that parked and queued requests occupy. This is the only part of the {@link Admission} that
- * knows the ports, and the weights of their connections.
- */
+/** Counts the connections that parked and queued requests occupy. */
 final class ConnectionLedger {
     /**
      * A parked upload keeps a shard open on each of its drives. Drives limit open shards, so one gateway may use only a
@@ -13,7 +10,7 @@ final class ConnectionLedger {
 
     /** The connections of one client, or of all clients. */
     static final class Count {
-        private final int[] parkedByPort = new int[2];
+        private int parked;
         private int queued;
     }
 
@@ -35,27 +32,16 @@ final class ConnectionLedger {
     }
 
     boolean mayPark(Ticket ticket, int tolerance) {
-        int port = port(ticket);
-        return ticket.share.mayHold(
-                ticket.share.connections.parkedByPort[port] / tolerance, maxParked - total.parkedByPort[port]);
+        return ticket.share.mayHold(ticket.share.connections.parked / tolerance, maxParked - total.parked);
     }
 
     void countParked(Ticket ticket, int sign) {
         int weight = Math.max(weight(ticket), ticket.upload ? Math.ceilDiv(maxParked, MAX_PARKED_UPLOADS) : 0);
-        total.parkedByPort[port(ticket)] += sign * weight;
-        ticket.share.connections.parkedByPort[port(ticket)] += sign * weight;
-    }
-
-    /** Returns whether the end of the parked transfer helps the other one. On another port, it frees only memory. */
-    boolean makesRoom(Ticket parked, Ticket other, int tolerance) {
-        return port(parked) == port(other) || mayPark(other, tolerance);
-    }
-
-    private static int port(Ticket ticket) {
-        return ticket.transfer.cost().port();
+        total.parked += sign * weight;
+        ticket.share.connections.parked += sign * weight;
     }
 
     private static int weight(Ticket ticket) {
-        return ticket.transfer.cost().weight();
+        return ticket.transfer.cost().connections();
     }
 }

@@ -77,11 +77,10 @@ final class EvictionRule {
      * that holds more. The address that holds most loses first.
      */
     @Nullable
-    Ticket forRoom(Share needy, Predicate<Ticket> makesRoom) {
+    Ticket forRoom(Share needy) {
         return search(
                 parked,
                 ticket -> (ticket.share == needy || (needy.isOfUser() && ticket.share.parkedBytes > needy.parkedBytes))
-                        && makesRoom.test(ticket)
                         && ticket.transfer.isBelow(AbortThreshold.PARKED),
                 LARGEST_ADDRESS_FIRST);
     }
@@ -91,7 +90,7 @@ final class EvictionRule {
      * stalled. Otherwise one sender could keep all room of a public link by reading just fast enough. An address
      * dominates if it holds most, and more than twice as much as the address of the request.
      */
-    static @Nullable Ticket ofDominantAddress(Ticket needy, Predicate<Ticket> makesRoom) {
+    static @Nullable Ticket ofDominantAddress(Ticket needy) {
         ParkedByAddress addresses = needy.share.parkedByAddress;
         SequencedSet<Ticket> largest = addresses.ofLargest();
         if (largest.size() <= PROTECTED_TRANSFERS) {
@@ -100,7 +99,7 @@ final class EvictionRule {
         long protectedBytes =
                 Math.max(2 * addresses.bytesOf(needy.address), needy.share.parkedBytes / PROTECTED_DIVISOR);
         return addresses.bytesOf(largest.getFirst().address) > protectedBytes
-                ? search(largest, makesRoom, SLOWEST_FIRST)
+                ? search(largest, _ -> true, SLOWEST_FIRST)
                 : null;
     }
 

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.security.admission;
 
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -22,9 +21,7 @@ final class Share {
 
     final AtomicLong parkedUploadBytes = new AtomicLong();
 
-    /** Only the {@link Admission} blocks on these two. */
-    final Semaphore readPermits = new Semaphore(ReadPermit.PER_USER, true);
-
+    /** Only the {@link Admission} blocks on this lock. */
     final ReentrantLock turnToResume = new ReentrantLock(true);
 
     int openTickets;

@@ -51,8 +51,8 @@ public final class WatcherLimits {
 
     public synchronized Reservation reserveHttp(Caller.User user, ConnectionCost cost) {
         memory.require(user, cost.bytes());
-        httpConnections.require(user, cost.weight());
-        return watcher(httpConnections.take(user, cost.weight()), memory.take(user, cost.bytes()));
+        httpConnections.require(user, cost.connections());
+        return watcher(httpConnections.take(user, cost.connections()), memory.take(user, cost.bytes()));
     }
 
     /** @param peer the address and the port of the client */

@@ -76,7 +76,8 @@ final class ContentReaderTest {
             }
 
             @Override
-            public boolean offer(ByteBuffer offered) {
+            public boolean offer(ByteBuffer[] units) {
+                ByteBuffer offered = units[0];
                 byte[] taken = new byte[Math.min(offered.remaining(), 100_003)];
                 offered.get(taken);
                 writeBytes(taken);

@@ -43,7 +43,7 @@ final class DataKeyTest {
     /** Decrypts in pieces of random sizes, like those that drives return. */
     private byte[] decrypt(DataKey with, BlobId of, byte[] sealed, ByteRange range) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        DecryptingSink sink = with.decryptingSink(of, sealed.length, range, BlobSink.to(out)::write);
+        DecryptingSink sink = with.decryptingSink(of, sealed.length, range, BlobSink.to(out));
         int at = (int) sink.encryptedRange().offset();
         int end = (int) sink.encryptedRange().end();
         while (at < end) {

@@ -9,14 +9,12 @@ import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.ClientIdentity;
 import dev.anvil.gateway.security.admission.Demand;
-import dev.anvil.gateway.security.admission.ReadPermit;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -175,31 +173,6 @@ class AdmissionIT {
         await().untilAsserted(() -> assertThat(gateway.refusals().findings())
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.text()).contains(flooder.userName() + " at 127.0.0.9: 100")));
-    }
-
-    @Test
-    void aRequestThatGetsNoPermitIsReadLater() throws IOException {
-        gateway.store().tagging = S3Response.ok();
-        RawClient client = send(GET_DOCUMENT);
-        assertThat(client.receive(false).status()).isEqualTo(200);
-        Admission admission = gateway.admission();
-        List<ReadPermit> all =
-                Stream.generate(ReadPermit::new).limit(ReadPermit.PER_USER).toList();
-        try (var place = admission.enter(
-                ClientIdentity.ANONYMOUS, Demand.REQUEST, admission.transfer(SlowTransferDetector.Connection.NONE))) {
-            all.forEach(place::replace);
-            all.forEach(ReadPermit::acquire);
-
-            // A request that follows another at once needs no permit, so one try is not enough.
-            await().until(() -> {
-                long start = System.nanoTime();
-                client.send(GET_DOCUMENT);
-                assertThat(client.receive(false).status()).isEqualTo(200);
-                return Duration.ofNanos(System.nanoTime() - start).toMillis() >= 500;
-            });
-        } finally {
-            all.forEach(ReadPermit::release);
-        }
     }
 
     private RawClient send(String request) throws IOException {

@@ -18,14 +18,16 @@ class ConcurrencyLimitsTest {
         ConcurrencyLimits limits = limits(16 << 10, 0, 0);
 
         assertThat(limits.connections()).isEqualTo(12_500);
-        assertThat(limits.relayed()).isEqualTo(625);
+        assertThat(limits.http2Connections()).isEqualTo(2_500);
     }
 
     @Test
     void settingsTakePrecedence() {
         ConcurrencyLimits limits = limits(512, 100, 200);
 
-        assertThat(limits).isEqualTo(new ConcurrencyLimits(limits.bytes(), 100, 100, 200, 200));
+        assertThat(limits.minRequests()).isEqualTo(100);
+        assertThat(limits.requests()).isEqualTo(100);
+        assertThat(limits.connections()).isEqualTo(200);
         assertThat(limits.bytes()).isGreaterThan(300L << 20);
     }
 

@@ -60,7 +60,7 @@ class ForwardedHeadersIT {
         }
     }
 
-    /** The relay ends with the client's connection or stream, often before Tomcat has read the request. */
+    /** The connection or the stream often ends before the thread of its request has begun. */
     @Test
     void clientThatHangsUpKeepsItsAddressAndScheme() throws Exception {
         try (TestGateway gateway = TestGateway.start("--anvil.trusted-proxies=127.0.0.1")) {
@@ -82,7 +82,6 @@ class ForwardedHeadersIT {
                 awaitSettings(client);
                 awaitSettings(client);
                 for (int stream = 1; stream < 2 * HANG_UPS; stream += 2) {
-                    // A stream that is reset at once is not relayed at all.
                     client.send(http2Put(stream) + frame(SETTINGS, 0, 0, ""));
                     awaitSettings(client);
                     client.send(frame(RST_STREAM, 0, stream, "\0\0\0\10"));
@@ -95,20 +94,6 @@ class ForwardedHeadersIT {
                             .mapToObj(stream -> gateway.store().object("photos", "stream-" + stream))
                             .filter(Objects::nonNull))
                     .allSatisfy(stored -> assertThat(stored.client()).isEqualTo(STRANGER));
-        }
-    }
-
-    /** Other programs of the machine can reach that port. */
-    @Test
-    void portForRelayedRequestsServesOnlyTheRelay() throws Exception {
-        try (TestGateway gateway = TestGateway.start()) {
-            // The second one has the length and the layout of the relay's header.
-            for (String header : List.of("", "s".repeat(16) + "\0".repeat(10) + "\177\177\12\1\2\3\0\120")) {
-                try (RawClient client = new RawClient(gateway.relayPort())) {
-                    client.send(header + READY + READY);
-                    assertThat(client.isEnded()).isTrue();
-                }
-            }
         }
     }
 

@@ -20,9 +20,11 @@ import org.apache.hc.client5.http.async.methods.SimpleRequestBuilder;
 import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
 import org.apache.hc.client5.http.impl.async.HttpAsyncClients;
 import org.apache.hc.core5.http.ContentType;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -31,8 +33,11 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
-/** S3 over HTTP/2 without TLS on the shared port, as sent by a proxy that uses one connection for S3 and gRPC. */
+/** S3 over HTTP/2 without TLS on both ports, as sent by a proxy that uses one connection for S3 and gRPC. */
 @RunsIn(Level.CI)
+@ParameterizedClass(name = "shared port: {0}")
+@ValueSource(booleans = {false, true})
+@SuppressWarnings("NullAway.Init") // The static fields are set before the tests of each port.
 class PlainHttp2IT {
     private static final String KEY = "ANVILHTTP2ACCESSKEY0";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";
@@ -41,13 +46,19 @@ class PlainHttp2IT {
     private static S3Presigner presigner;
     private static CloseableHttpAsyncClient http;
 
-    @BeforeAll
-    static void start() {
+    private static int port;
+
+    @Parameter
+    boolean sharedPort;
+
+    @BeforeParameterizedClassInvocation
+    static void start(boolean sharedPort) {
         gateway = TestGateway.start();
+        port = sharedPort ? gateway.apiPort() : gateway.s3Port();
         Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("photos", user.tenant().id());
         presigner = S3Presigner.builder()
-                .endpointOverride(URI.create("http://127.0.0.1:" + gateway.apiPort()))
+                .endpointOverride(URI.create("http://127.0.0.1:" + port))
                 .region(Region.of("eu-test-1"))
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(KEY, SECRET)))
                 .serviceConfiguration(
@@ -57,7 +68,7 @@ class PlainHttp2IT {
         http.start();
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() throws Exception {
         http.close();
         presigner.close();
@@ -95,7 +106,7 @@ class PlainHttp2IT {
     }
 
     @Test
-    void s3AndGrpcShareAConnection() throws Exception {
+    void s3AndGrpcShareAConnectionOnlyOnTheSharedPort() throws Exception {
         byte[] bytes = new byte[300_000];
         new Random(1).nextBytes(bytes);
         List<Future<SimpleHttpResponse>> puts = new ArrayList<>();
@@ -113,7 +124,7 @@ class PlainHttp2IT {
             assertThat(call.get(1, TimeUnit.MINUTES)
                             .getFirstHeader("content-type")
                             .getValue())
-                    .isEqualTo("application/grpc");
+                    .isEqualTo(sharedPort ? "application/grpc" : "application/xml");
         }
         for (int i = 0; i < 200; i++) {
             assertThat(answer(get("many/" + i)).getBodyBytes()).isEqualTo(bytes);
@@ -167,7 +178,7 @@ class PlainHttp2IT {
     }
 
     private static String url(String path) {
-        return "http://127.0.0.1:" + gateway.apiPort() + path;
+        return "http://127.0.0.1:" + port + path;
     }
 
     private static Future<SimpleHttpResponse> send(SimpleHttpRequest request) {

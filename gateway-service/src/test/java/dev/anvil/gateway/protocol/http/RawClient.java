@@ -109,6 +109,10 @@ final class RawClient implements AutoCloseable {
         }
     }
 
+    void closeOutput() throws IOException {
+        socket.shutdownOutput();
+    }
+
     boolean hasInput() throws IOException {
         return in.available() > 0;
     }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,7 +34,6 @@ class SilentClientsIT {
         gateway.close();
     }
 
-    /** Also tests the shared port, which relays the connection. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void incompleteRequestHeadTimesOut(boolean commonPort) throws IOException {
@@ -45,9 +43,10 @@ class SilentClientsIT {
         }
     }
 
-    @Test
-    void silentConnectionToTheSharedPortTimesOut() throws IOException {
-        try (RawClient client = new RawClient(gateway.apiPort())) {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void silentConnectionTimesOut(boolean commonPort) throws IOException {
+        try (RawClient client = new RawClient(commonPort ? gateway.apiPort() : gateway.s3Port())) {
             endsInTime(client);
         }
     }

@@ -17,6 +17,7 @@ import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.gateway.memory.MemoryRegions;
 import dev.anvil.gateway.memory.MemoryTenants;
+import dev.anvil.gateway.protocol.http.server.S3Listener;
 import dev.anvil.gateway.protocol.s3.Dispatcher;
 import dev.anvil.gateway.protocol.s3.HandlerTable;
 import dev.anvil.gateway.protocol.s3.RequestForwarder;
@@ -87,8 +88,8 @@ final class TestGateway implements AutoCloseable {
                 "--anvil.s3-domain=" + DOMAIN,
                 "--anvil.website-domain=" + WEBSITE_DOMAIN,
                 "--anvil.allowed-local-hosts=127.0.0.1",
-                "--management.server.address=127.0.0.1",
-                "--management.server.port=0"));
+                "--server.address=127.0.0.1",
+                "--server.port=0"));
         arguments.addAll(List.of(more));
         return new TestGateway(SpringApplication.run(Application.class, arguments.toArray(String[]::new)));
     }
@@ -102,16 +103,11 @@ final class TestGateway implements AutoCloseable {
     }
 
     int s3Port() {
-        return Integer.parseInt(context.getEnvironment().getRequiredProperty("local.server.port"));
+        return context.getBean(S3Listener.class).port();
     }
 
     int apiPort() {
         return context.getBean(GrpcServerLifecycle.class).getPort();
-    }
-
-    /** Returns the port of Tomcat to which the shared port relays. */
-    int relayPort() {
-        return context.getBean(LoopbackConnector.class).address().getPort();
     }
 
     Admission admission() {
@@ -127,7 +123,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     int managementPort() {
-        return Integer.parseInt(context.getEnvironment().getRequiredProperty("local.management.port"));
+        return Integer.parseInt(context.getEnvironment().getRequiredProperty("local.server.port"));
     }
 
     @Override

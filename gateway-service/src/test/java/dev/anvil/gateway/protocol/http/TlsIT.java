@@ -83,7 +83,7 @@ class TlsIT {
         gateway.close();
     }
 
-    /** A large head leaves less than a record of Tomcat's buffer for the body. */
+    /** A large head shares its last record with the body. */
     @ParameterizedTest
     @CsvSource({"TLSv1.2, 1", "TLSv1.3, 1", "TLSv1.3, 30000"})
     @Order(1)
@@ -170,9 +170,13 @@ class TlsIT {
                 assertThat(refused.statusCode()).isEqualTo(403);
                 assertThat(refused.body()).contains("AccessDenied");
             }
-            try (RawClient plain = new RawClient(gateway.apiPort())) {
-                assertThatThrownBy(() -> plain.exchange("GET /ready HTTP/1.1\r\nHost: x\r\n\r\n"))
-                        .isInstanceOf(IOException.class);
+            for (int port : new int[] {gateway.s3Port(), gateway.apiPort()}) {
+                try (RawClient plain = new RawClient(port)) {
+                    RawClient.Response refused = plain.exchange("GET /ready HTTP/1.1\r\nHost: x\r\n\r\n");
+                    assertThat(refused.status()).isEqualTo(400);
+                    assertThat(refused.body()).contains("This port requires TLS");
+                    assertThat(plain.isEnded()).isTrue();
+                }
             }
             assertThat(http.send(
                                     HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.managementPort()

@@ -11,8 +11,10 @@ import dev.anvil.model.TenantId;
 import dev.anvil.s3.xml.UrlEncoding;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.micrometer.core.instrument.Counter;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -20,6 +22,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,29 +33,59 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The exact bytes of requests and responses that clients and proxies depend on. */
+/** The exact bytes of requests and responses that clients and proxies depend on, on each port. */
+@ParameterizedClass(name = "shared port: {0}, TLS: {1}")
+@CsvSource({"false, false", "true, false", "false, true", "true, true"})
+@SuppressWarnings("NullAway.Init") // The static fields are set before all tests.
 class WireIT {
     private static final String KEY = "ANVILWIREACCESSKEY00";
     private static final String READER = "ANVILREADERACCESSKEY";
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";
-    private static TestGateway gateway;
+
+    @TempDir
+    static Path folder;
+
+    private static SelfSigned certificate;
+    private static TestGateway plainGateway;
+    private static TestGateway tlsGateway;
+
+    private final boolean sharedPort;
+    private final boolean tls;
+    private final TestGateway gateway;
+
+    WireIT(boolean sharedPort, boolean tls) {
+        this.sharedPort = sharedPort;
+        this.tls = tls;
+        this.gateway = tls ? tlsGateway : plainGateway;
+    }
 
     @BeforeAll
-    static void start() {
-        gateway = TestGateway.start();
-        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
-        gateway.store().addUser(READER, SECRET, "object:read|*");
-        gateway.store().addBucket("photos", user.tenant().id());
+    static void start() throws Exception {
+        certificate = SelfSigned.write(folder);
+        plainGateway = withUsers(TestGateway.start());
+        tlsGateway = withUsers(TestGateway.start(
+                "--ANVIL_TLS_CERTIFICATE=" + folder.resolve("certificate.pem"),
+                "--ANVIL_TLS_KEY=" + folder.resolve("key.pem")));
+    }
+
+    private static TestGateway withUsers(TestGateway started) {
+        Credential user = started.store().addUser(KEY, SECRET, "*|*");
+        started.store().addUser(READER, SECRET, "object:read|*");
+        started.store().addBucket("photos", user.tenant().id());
+        return started;
     }
 
     @AfterAll
     static void stop() {
-        gateway.close();
+        plainGateway.close();
+        tlsGateway.close();
     }
 
     @ParameterizedTest
@@ -75,36 +109,81 @@ class WireIT {
     }
 
     @Test
-    void sentBytesIncludeThoseThatWereStillBuffered() throws IOException {
-        try (TestGateway own = TestGateway.start();
-                RawClient client = new RawClient(own.s3Port())) {
-            own.store()
-                    .addBucket(
-                            "sizes",
-                            own.store().addUser(KEY, SECRET, "*|*").tenant().id());
+    void metersCountTheBytesOfBodiesAlsoInChunks() throws IOException {
+        try (RawClient client = client()) {
+            double sentBefore = bytes("anvil.s3.sent", "GetObject");
+            double receivedBefore = bytes("anvil.s3.received", "PutObject");
             int total = 0;
             for (int size : new int[] {100, 1_988_895, (2 << 20) + 100}) {
-                client.send(RawClient.signed(
-                        "PUT", "127.0.0.1", "/sizes/a", KEY, SECRET, "Content-Length: " + size + "\r\n"));
-                client.send(new byte[size]);
+                client.send(signed("PUT", "/photos/sized", "Transfer-Encoding: chunked\r\n"));
+                client.send(Integer.toHexString(size) + "\r\n" + "x".repeat(size) + "\r\n0\r\n\r\n");
                 assertThat(client.receive(false).status()).isEqualTo(200);
-                assertThat(client.exchange(RawClient.signed("GET", "127.0.0.1", "/sizes/a", KEY, SECRET, ""))
-                                .body())
+                assertThat(client.exchange(signed("GET", "/photos/sized", "")).body())
                         .hasSize(size);
                 total += size;
             }
-            total += client.exchange(RawClient.signed("GET", "127.0.0.1", "/sizes/missing", KEY, SECRET, ""))
-                    .body()
-                    .length();
+            int error =
+                    client.exchange(signed("GET", "/photos/missing", "")).body().length();
             // The server answers the next request on the connection after it has recorded the previous one.
             assertThat(client.exchange(get("/ready")).status()).isEqualTo(200);
 
-            assertThat(own.meters()
-                            .get("anvil.s3.sent")
-                            .tag("operation", "GetObject")
-                            .counter()
-                            .count())
-                    .isEqualTo(total);
+            assertThat(bytes("anvil.s3.sent", "GetObject") - sentBefore).isEqualTo(total + error);
+            assertThat(bytes("anvil.s3.received", "PutObject") - receivedBefore).isEqualTo(total);
+        }
+    }
+
+    private double bytes(String meter, String operation) {
+        return gateway.meters().find(meter).tag("operation", operation).counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
+    }
+
+    @Test
+    void acceptsHundredsOfHeadersAndNamesTheLimit() throws IOException {
+        try (RawClient client = client()) {
+            String fields = "Content-Length: 0\r\n" + "x-note: a\r\n".repeat(450);
+            assertThat(client.exchange(signed("PUT", "/photos/k", fields)).status())
+                    .isEqualTo(200);
+            assertThat(client.exchange(signed("PUT", "/photos/k", fields + "x-note: a\r\n".repeat(50)))
+                            .body())
+                    .contains("more than 500 headers");
+        }
+    }
+
+    @Test
+    void clientThatClosesItsOutputGetsItsResponse() throws IOException {
+        try (RawClient client = client()) {
+            client.send(signed("PUT", "/photos/half-closed", "Content-Length: 5\r\n") + "hello");
+            client.closeOutput();
+            assertThat(client.receive(false).status()).isEqualTo(200);
+            assertThat(client.isEnded()).isTrue();
+        }
+    }
+
+    @Test
+    void cancelledUploadIsNotCountedAsATimeout() throws IOException {
+        try (RawClient client = client()) {
+            client.send(signed("PUT", "/photos/cancelled", "Content-Length: 5\r\n") + "he");
+            client.closeOutput();
+            assertThat(client.receive(false).body()).contains("<Code>IncompleteBody</Code>");
+        }
+        assertThat(gateway.meters()
+                        .find("anvil.s3.requests")
+                        .tags("status", "499", "code", "ClientDisconnected")
+                        .timer())
+                .isNotNull();
+        assertThat(gateway.store().object("photos", "cancelled")).isNull();
+    }
+
+    @Test
+    void http10KeepsItsConnectionOnlyIfItAsks() throws IOException {
+        try (RawClient client = client()) {
+            assertThat(client.exchange("GET /ready HTTP/1.0\r\nConnection: keep-alive\r\n\r\n")
+                            .header("Connection"))
+                    .isEqualTo("keep-alive");
+            assertThat(client.exchange("GET /ready HTTP/1.0\r\n\r\n").header("Date"))
+                    .endsWith(" GMT");
+            assertThat(client.isEnded()).isTrue();
         }
     }
 
@@ -209,16 +288,14 @@ class WireIT {
     @Test
     void refusalArrivesBeforeTheBodyIsSent() throws IOException {
         long before = gateway.store().bodyBytesRead.get();
-        for (int port : ports()) {
-            try (RawClient client = new RawClient(port)) {
-                Response response = client.exchange(
-                        signed(READER, "PUT", "/photos/k", "Content-Length: 300000000\r\nExpect: 100-continue\r\n"));
-                assertThat(response.status()).isEqualTo(403);
-                assertThat(response.reason()).isEqualTo("Forbidden");
-                assertThat(response.body()).contains("<Code>AccessDenied</Code>");
-                assertThat(response.header("Connection")).isEqualTo("close");
-                assertThat(client.isEnded()).isTrue();
-            }
+        try (RawClient client = client()) {
+            Response response = client.exchange(
+                    signed(READER, "PUT", "/photos/k", "Content-Length: 300000000\r\nExpect: 100-continue\r\n"));
+            assertThat(response.status()).isEqualTo(403);
+            assertThat(response.reason()).isEqualTo("Forbidden");
+            assertThat(response.body()).contains("<Code>AccessDenied</Code>");
+            assertThat(response.header("Connection")).isEqualTo("close");
+            assertThat(client.isEnded()).isTrue();
         }
         assertThat(gateway.store().bodyBytesRead).hasValue(before);
     }
@@ -226,15 +303,13 @@ class WireIT {
     @Test
     void refusesALargeBodyWithoutReadingIt() throws IOException {
         long before = gateway.store().bodyBytesRead.get();
-        for (int port : ports()) {
-            try (RawClient client = new RawClient(port)) {
-                client.send(signed(READER, "PUT", "/photos/k", "Content-Length: 300000000\r\n"));
-                int sent = sendUntilTheServerStops(client);
-                assertThat(sent).isLessThan(300);
-                Response response = client.receive(false);
-                assertThat(response.status()).isEqualTo(403);
-                assertThat(response.header("Connection")).isEqualTo("close");
-            }
+        try (RawClient client = client()) {
+            client.send(signed(READER, "PUT", "/photos/k", "Content-Length: 300000000\r\n"));
+            int sent = sendUntilTheServerStops(client);
+            assertThat(sent).isLessThan(300);
+            Response response = client.receive(false);
+            assertThat(response.status()).isEqualTo(403);
+            assertThat(response.header("Connection")).isEqualTo("close");
         }
         assertThat(gateway.store().bodyBytesRead).hasValue(before);
     }
@@ -253,15 +328,12 @@ class WireIT {
 
     @Test
     void keepsTheConnectionAfterASmallRefusal() throws IOException {
-        for (int port : ports()) {
-            try (RawClient client = new RawClient(port)) {
-                Response refused =
-                        client.exchange(signed(READER, "PUT", "/photos/k", "Content-Length: 5\r\n") + "hello");
-                assertThat(refused.status()).isEqualTo(403);
-                Response next = client.exchange(signed("PUT", "/photos/k", "Content-Length: 5\r\n") + "hello");
-                assertThat(next.status()).isEqualTo(200);
-                assertThat(next.header("ETag")).isEqualTo("\"5d41402abc4b2a76b9719d911017c592\"");
-            }
+        try (RawClient client = client()) {
+            Response refused = client.exchange(signed(READER, "PUT", "/photos/k", "Content-Length: 5\r\n") + "hello");
+            assertThat(refused.status()).isEqualTo(403);
+            Response next = client.exchange(signed("PUT", "/photos/k", "Content-Length: 5\r\n") + "hello");
+            assertThat(next.status()).isEqualTo(200);
+            assertThat(next.header("ETag")).isEqualTo("\"5d41402abc4b2a76b9719d911017c592\"");
         }
     }
 
@@ -300,7 +372,6 @@ class WireIT {
         }
     }
 
-    /** These requests are refused before they reach a servlet. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -312,7 +383,7 @@ class WireIT {
                 "G(T /b HTTP/1.1\r\nHost: x\r\n\r\n",
                 "PUT /b/k HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n"
             })
-    void requestsRefusedByTomcatReturnAnS3Document(String request) throws IOException {
+    void malformedRequestsGetAnS3Document(String request) throws IOException {
         try (RawClient client = client()) {
             Response response = client.exchange(request);
             assertThat(response.status()).isEqualTo(400);
@@ -350,28 +421,24 @@ class WireIT {
             client.send(body);
             assertThat(client.receive(false).status()).isEqualTo(200);
         }
-        for (int port : ports()) {
-            try (RawClient client = new RawClient(port)) {
-                assertThatThrownBy(() -> client.exchange(signed("GET", "/photos/breaks", "")))
-                        .isInstanceOfAny(EOFException.class, SocketException.class);
-            }
+        try (RawClient client = client()) {
+            assertThatThrownBy(() -> client.exchange(signed("GET", "/photos/breaks", "")))
+                    .isInstanceOfAny(EOFException.class, SocketException.class);
         }
     }
 
     @Test
     void unreadableObjectIsAnError() throws IOException {
-        for (int port : ports()) {
-            try (RawClient client = new RawClient(port)) {
-                String put = signed("PUT", "/photos/unreadable", "Content-Length: 5\r\nContent-Type: text/x\r\n");
-                assertThat(client.exchange(put + "hello").status()).isEqualTo(200);
-                Response response = client.exchange(signed("GET", "/photos/unreadable", ""));
-                assertThat(response.status()).isEqualTo(503);
-                assertThat(response.header("Content-Type")).isEqualTo("application/xml");
-                assertThat(response.header("x-amz-request-id")).isNotEmpty();
-                assertThat(response.body())
-                        .contains("<Code>ServiceUnavailable</Code>", "Too few drives of this object", "</Error>")
-                        .doesNotContain("3 are left");
-            }
+        try (RawClient client = client()) {
+            String put = signed("PUT", "/photos/unreadable", "Content-Length: 5\r\nContent-Type: text/x\r\n");
+            assertThat(client.exchange(put + "hello").status()).isEqualTo(200);
+            Response response = client.exchange(signed("GET", "/photos/unreadable", ""));
+            assertThat(response.status()).isEqualTo(503);
+            assertThat(response.header("Content-Type")).isEqualTo("application/xml");
+            assertThat(response.header("x-amz-request-id")).isNotEmpty();
+            assertThat(response.body())
+                    .contains("<Code>ServiceUnavailable</Code>", "Too few drives of this object", "</Error>")
+                    .doesNotContain("3 are left");
         }
     }
 
@@ -485,22 +552,20 @@ class WireIT {
     }
 
     @Test
-    void knowsTheClientAddressOnTheSharedPort() throws IOException {
-        for (int port : ports()) {
-            try (RawClient client = new RawClient(port, "127.0.0.7")) {
-                assertThat(client.exchange(signed("PUT", "/photos/from", "Content-Length: 1\r\n") + "x")
-                                .status())
-                        .isEqualTo(200);
-                assertThat(Objects.requireNonNull(gateway.store().object("photos", "from"))
-                                .client())
-                        .isEqualTo("127.0.0.7");
-            }
+    void knowsTheClientAddress() throws IOException {
+        try (RawClient client = connect("127.0.0.7")) {
+            assertThat(client.exchange(signed("PUT", "/photos/from", "Content-Length: 1\r\n") + "x")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(Objects.requireNonNull(gateway.store().object("photos", "from"))
+                            .client())
+                    .isEqualTo("127.0.0.7");
         }
     }
 
     @Test
     void servesGrpcOnTheSharedPort() throws Exception {
-        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", gateway.apiPort())
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", plainGateway.apiPort())
                 .usePlaintext()
                 .maxInboundMessageSize(8 << 20)
                 .build();
@@ -519,11 +584,11 @@ class WireIT {
     }
 
     @Test
-    void sharedPortServesManyConnections() throws IOException {
+    void servesManyConnectionsWhoseFirstBytesArriveSeparately() throws IOException {
         List<RawClient> clients = new ArrayList<>();
         try {
             for (int i = 0; i < 50; i++) {
-                clients.add(new RawClient(gateway.apiPort()));
+                clients.add(client());
             }
             for (RawClient client : clients) {
                 // Sent in pieces, so that the first four bytes arrive separately.
@@ -596,12 +661,17 @@ class WireIT {
         }
     }
 
-    private static int[] ports() {
-        return new int[] {gateway.s3Port(), gateway.apiPort()};
+    private RawClient client() throws IOException {
+        return connect("127.0.0.1");
     }
 
-    private static RawClient client() throws IOException {
-        return new RawClient(gateway.s3Port());
+    private RawClient connect(String from) throws IOException {
+        try {
+            Socket socket = tls ? certificate.context().getSocketFactory().createSocket() : new Socket();
+            return new RawClient(socket, sharedPort ? gateway.apiPort() : gateway.s3Port(), from);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static String get(String path) {

@@ -50,8 +50,9 @@ class AdmissionTest {
             this(admission, 0);
         }
 
-        Upload(Function<SlowTransferDetector, Admission.Place> admission, int weight) {
-            transfer = new SlowTransferDetector(MinRate.NONE, _ -> leave(), new ConnectionCost(0, weight), nanos::get);
+        Upload(Function<SlowTransferDetector, Admission.Place> admission, int connections) {
+            transfer = new SlowTransferDetector(
+                    MinRate.NONE, _ -> leave(), new ConnectionCost(0, connections), nanos::get);
             place = admission.apply(transfer);
         }
 
@@ -461,58 +462,12 @@ class AdmissionTest {
     @Test
     void aStalledTransferMakesRoomForOneThatHasToBeParked() {
         Admission admission = admission(withPlaces(4), 3, SHORT);
-        Upload stalled = new Upload(as(ANONYMOUS, admission), 2);
+        Upload stalled = new Upload(as(ANONYMOUS, admission), 1);
         assertThat(stalled.receives(0, 600).place.park(0)).isTrue();
 
-        assertThat(parkAll(as(ANONYMOUS, admission), 2) + parkAll(as(ANONYMOUS, admission), 2))
+        assertThat(parkAll(as(ANONYMOUS, admission)) + parkAll(as(ANONYMOUS, admission)))
                 .isOne();
         assertThat(stalled.transfer.isEvicted()).isTrue();
-    }
-
-    @Test
-    void aLongLineDelaysTheReadingOnlyOnConnectionsOfItsUser() throws InterruptedException {
-        Admission admission = admission(withPlaces(4), 1_000, SHORT);
-        Admission.Place own = enter(admission, USER, 1);
-        Admission.Place other = enter(admission, OTHER, 1);
-        List<ReadPermit> line = Stream.generate(() -> connectionOf(own))
-                .limit(ReadPermit.PER_USER)
-                .toList();
-        line.forEach(ReadPermit::acquire);
-        ReadPermit timedOut = connectionOf(own);
-        Thread overdue = reading(timedOut);
-        await().until(() -> overdue.getState() == Thread.State.WAITING);
-        timedOut.endWaitAfter(Duration.ofHours(1));
-        assertThat(overdue.join(SHORT)).isFalse();
-        timedOut.endWaitAfter(Duration.ZERO);
-        assertThat(overdue.join(LONG)).isTrue();
-        timedOut.release();
-
-        Thread next = reading(connectionOf(own));
-        assertThat(reading(connectionOf(other)).join(LONG)).isTrue();
-        assertThat(reading(connectionOf(other, own, own)).join(LONG)).isTrue();
-        assertThat(next.join(SHORT)).isFalse();
-        own.replace(line.getFirst());
-        assertThat(next.join(LONG)).isTrue();
-    }
-
-    private static ReadPermit connectionOf(Admission.Place... requests) {
-        ReadPermit permit = new ReadPermit();
-        Stream.of(requests).forEach(place -> place.replace(permit));
-        return permit;
-    }
-
-    private static Thread reading(ReadPermit permit) {
-        return Thread.startVirtualThread(permit::acquire);
-    }
-
-    @Test
-    void aFullPortDoesNotEndThePausedTransfersOfTheOther() {
-        Admission admission = admission(withPlaces(4), 3, SHORT);
-        Upload paused = new Upload(as(ANONYMOUS, admission), 1);
-        assertThat(paused.receives(0, 600).place.park(0)).isTrue();
-
-        assertThat(parkAll(as(ANONYMOUS, admission), 2)).isOne();
-        assertThat(paused.transfer.isEvicted()).isFalse();
     }
 
     @Test
@@ -527,26 +482,25 @@ class AdmissionTest {
     }
 
     @Test
-    void aCrowdLeavesConnectionsToOtherUsersAndTheOtherPort() {
+    void aCrowdLeavesConnectionsToOtherUsers() {
         Admission admission = admission(withPlaces(4), 3_000, SHORT);
 
-        assertThat(parkAll(as(ANONYMOUS, admission), 30)).isBetween(25, 33);
-        assertThat(parkAll(as(ANONYMOUS, admission), 1)).isBetween(750, 900);
-        assertThat(parkAll(as(ClientIdentity.of(USER), admission), 1)).isGreaterThan(100);
-        assertThat(parkAll(as(ClientIdentity.of(OTHER), admission), 1)).isPositive();
+        assertThat(parkAll(as(ANONYMOUS, admission))).isBetween(750, 900);
+        assertThat(parkAll(as(ClientIdentity.of(USER), admission))).isGreaterThan(100);
+        assertThat(parkAll(as(ClientIdentity.of(OTHER), admission))).isPositive();
     }
 
     @Test
     void aLargeGatewayDoesNotParkMoreUploadsThanDrivesAccept() {
         Admission admission = admission(withPlaces(4), 600_000, SHORT);
 
-        assertThat(parkAll(as(ClientIdentity.of(USER), admission), 1)).isBetween(3_000, 4_096);
+        assertThat(parkAll(as(ClientIdentity.of(USER), admission))).isBetween(3_000, 4_096);
     }
 
     /** Returns how many transfers without buffers can be parked. */
-    private int parkAll(Function<SlowTransferDetector, Admission.Place> admission, int weight) {
+    private int parkAll(Function<SlowTransferDetector, Admission.Place> admission) {
         for (int parked = 0; ; parked++) {
-            Upload upload = new Upload(admission, weight);
+            Upload upload = new Upload(admission, 1);
             if (!upload.place.park(0)) {
                 upload.leave();
                 return parked;

@@ -8,7 +8,7 @@ import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a client's connection. */
-public final class ClientConnectionActivity {
+final class ClientConnectionActivity {
     enum State {
         /** No data has been received yet. */
         NEW,
@@ -40,7 +40,7 @@ public final class ClientConnectionActivity {
      * Called before a wait for the rest of a handshake, of a head or of a body that is discarded. If too many
      * connections wait, the address with the most loses its oldest.
      */
-    public void markUnfinished() {
+    void markUnfinished() {
         if (!unfinished) {
             unfinished = true;
             allUnfinished
@@ -49,14 +49,7 @@ public final class ClientConnectionActivity {
         }
     }
 
-    /** A request that waits in its socket must not be closed as an idle connection. */
-    public void markReadable() {
-        if (state == State.IDLE) {
-            setState(State.READING_HEAD);
-        }
-    }
-
-    public void markFinished() {
+    void markFinished() {
         if (unfinished) {
             unfinished = false;
             allUnfinished.remove(this);
@@ -83,7 +76,7 @@ public final class ClientConnectionActivity {
         }
     }
 
-    public void setSocketWrapper(NioSocketWrapper wrapper) {
+    void setSocketWrapper(NioSocketWrapper wrapper) {
         socketWrapper = wrapper;
     }
 
@@ -102,12 +95,7 @@ public final class ClientConnectionActivity {
         return state;
     }
 
-    /** Returns how long the connection has been in its state, or 0 if it has an admitted request. */
-    public long unadmittedNanos() {
-        return state == State.ADMITTED ? 0 : ageNanos(System.nanoTime());
-    }
-
-    public boolean isOpen() {
+    boolean isOpen() {
         return !inputShutDown && socket.isOpen();
     }
 
@@ -119,7 +107,7 @@ public final class ClientConnectionActivity {
      * Ends the client's input, so that the thread that uses the connection closes it. The thread can still
      * send a response first, for example to a request with a truncated body.
      */
-    public void shutdownInput() {
+    void shutdownInput() {
         inputShutDown = true;
         try {
             socket.shutdownInput();
@@ -128,16 +116,14 @@ public final class ClientConnectionActivity {
         }
     }
 
-    /** Ends the input, and also the output if the response has started. */
-    public void shutdown(boolean responseStarted) {
+    /** Ends the input and the output. */
+    void shutdown() {
         shutdownInput();
-        if (responseStarted) {
-            outputShutDown = true;
-            try {
-                socket.shutdownOutput();
-            } catch (IOException _) {
-                // The connection is closed already.
-            }
+        outputShutDown = true;
+        try {
+            socket.shutdownOutput();
+        } catch (IOException _) {
+            // The connection is closed already.
         }
     }
 }

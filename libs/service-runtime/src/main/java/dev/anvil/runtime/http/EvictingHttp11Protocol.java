@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Tomcat's HTTP/1.1, which does not refuse new connections while others are idle or slow, see
  * {@link HttpConnectionLimiter}. Needs a {@link ConnectionActivityValve}. Public because Tomcat creates it by name.
  */
-public class EvictingHttp11Protocol extends Http11NioProtocol {
+public final class EvictingHttp11Protocol extends Http11NioProtocol {
     /** Connections that are accepted above the limit while the replaced ones are being closed. */
-    public static final int SPARE_CONNECTIONS = 32;
+    static final int SPARE_CONNECTIONS = 32;
 
     /**
      * The connection is closed after this number of requests in a row that were ready when the previous one had ended.
@@ -52,7 +52,7 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
         this(new EvictingEndpoint());
     }
 
-    protected EvictingHttp11Protocol(EvictingEndpoint endpoint) {
+    private EvictingHttp11Protocol(EvictingEndpoint endpoint) {
         super(endpoint);
         this.connectionLimiter = endpoint.connectionLimiter;
     }
@@ -64,14 +64,8 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
         endpoint.sharedListener = listener;
     }
 
-    /** Drops the buffers that Tomcat keeps for later requests. */
-    public void emptyPools() {
-
-        getHandler().recycle();
-    }
-
     /** Returns the connection of a request. */
-    public static ClientConnectionActivity connection(Request request) {
+    static ClientConnectionActivity connection(Request request) {
         return (ClientConnectionActivity) request.getNote(CONNECTION_NOTE);
     }
 
@@ -84,7 +78,8 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     public void start() throws Exception {
         setMaxKeepAliveRequests(MAX_REQUESTS_IN_A_ROW);
         int connections = getMaxConnections() - SPARE_CONNECTIONS;
-        connectionLimiter.limitUnfinished(((EvictingEndpoint) getEndpoint()).maxUnfinished(connections));
+        // Each unfinished connection occupies buffers in the heap.
+        connectionLimiter.limitUnfinished(Math.min(connections / 4, MAX_CACHED_PROCESSORS));
         // Processors keep their buffers for request heads, which the memory of the connections has to cover.
         setProcessorCache(Math.clamp(connections / 4, 1, MAX_CACHED_PROCESSORS));
         super.start();
@@ -94,7 +89,7 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     /** After an exception the executor would never run the check again, and would not log it. */
     private void closeExpired() {
         try {
-            ((EvictingEndpoint) getEndpoint()).closeExpired();
+            connectionLimiter.closeExpired(TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout()));
         } catch (RuntimeException | Error e) {
             getLog().error("Connections with incomplete requests could not be closed", e);
         }
@@ -114,23 +109,9 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     }
 
     /** Accepts connections, and makes room for them. */
-    public static class EvictingEndpoint extends NioEndpoint {
+    private static final class EvictingEndpoint extends NioEndpoint {
         private final HttpConnectionLimiter connectionLimiter = new HttpConnectionLimiter();
         private @Nullable SharedListener sharedListener;
-
-        protected ClientConnectionActivity activityOf(NioChannel channel) {
-            return connectionLimiter.get(channel.getIOChannel());
-        }
-
-        /** Returns how many of the connections may be unfinished. Each of them occupies buffers in the heap. */
-        protected int maxUnfinished(int connections) {
-            return Math.min(connections / 4, MAX_CACHED_PROCESSORS);
-        }
-
-        /** Called every second. */
-        protected void closeExpired() {
-            connectionLimiter.closeExpired(TimeUnit.MILLISECONDS.toNanos(getConnectionTimeout()));
-        }
 
         @Override
         protected SocketChannel serverSocketAccept() throws Exception {
@@ -164,10 +145,10 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     }
 
     /** Records what each connection does. */
-    protected class FairProcessor extends Http11Processor {
+    private final class FairProcessor extends Http11Processor {
         private int pipelinedRequests;
 
-        protected FairProcessor() {
+        FairProcessor() {
             super(EvictingHttp11Protocol.this, EvictingHttp11Protocol.this.getAdapter());
             request.setNote(PROCESSOR_NOTE, this);
         }
@@ -192,21 +173,15 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
             pipelinedRequests = 0;
             connection.setState(ClientConnectionActivity.State.READING_HEAD);
             SocketState socketState = super.service(socket);
-            boolean partial = socketState == SocketState.OPEN && hasPartialRecord(socket);
-            if (socketState == SocketState.OPEN && !partial) {
+            if (socketState == SocketState.OPEN) {
                 connection.setState(ClientConnectionActivity.State.IDLE);
             }
-            if (socketState == SocketState.LONG || partial) {
+            if (socketState == SocketState.LONG) {
                 connection.markUnfinished();
             } else {
                 connection.markFinished();
             }
             return socketState;
-        }
-
-        /** Tomcat takes a connection for idle until the first TLS record of a request is complete. */
-        protected boolean hasPartialRecord(SocketWrapperBase<?> socket) {
-            return false;
         }
     }
 }

@@ -60,7 +60,7 @@ final class HttpConnectionLimiter {
     boolean closeOldestStalled() {
         @Nullable ClientConnectionActivity stalled = oldest(ClientConnectionActivity::isStalled);
         if (stalled != null) {
-            stalled.shutdown(true);
+            stalled.shutdown();
         }
         return stalled != null;
     }

@@ -37,18 +37,27 @@ public final class BoundedConnectionSet<C> {
 
     /** Returns the displaced connection, which the caller has to close. */
     public synchronized Optional<C> add(C connection, @Nullable SocketAddress client) {
-        Optional<C> displaced = addresses.size() < limit
-                ? Optional.empty()
-                : connections.values().stream()
-                        .max(Comparator.comparingInt(SequencedSet::size))
-                        .map(SequencedSet::getFirst);
-        displaced.ifPresent(this::remove);
-        String address = client instanceof InetSocketAddress internet
-                ? HexFormat.of().formatHex(Arrays.copyOf(internet.getAddress().getAddress(), NETWORK_BYTES))
-                : "";
+        Optional<C> displaced = addresses.size() < limit ? Optional.empty() : removeFromBusiestAddress();
+        String address = networkOf(client);
         addresses.put(connection, address);
         connections.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(connection);
         return displaced;
+    }
+
+    /** Returns a text that is equal for all addresses that one client can have. */
+    public static String networkOf(@Nullable SocketAddress client) {
+        return client instanceof InetSocketAddress internet
+                ? HexFormat.of().formatHex(Arrays.copyOf(internet.getAddress().getAddress(), NETWORK_BYTES))
+                : "";
+    }
+
+    /** Removes the oldest connection of the address that has the most, which the caller has to close. */
+    public synchronized Optional<C> removeFromBusiestAddress() {
+        Optional<C> oldest = connections.values().stream()
+                .max(Comparator.comparingInt(SequencedSet::size))
+                .map(SequencedSet::getFirst);
+        oldest.ifPresent(this::remove);
+        return oldest;
     }
 
     public synchronized void remove(C connection) {

@@ -110,8 +110,7 @@ public enum KnownSetting {
             S3 only. With [HTTPS](https.md), `anvil up` listens on all interfaces by default, and with a domain
             on port 443""", "--s3"),
     API_LISTEN_ADDR(ADDRESSES, "G U", LOCAL, "`0.0.0.0:50051`; U: `127.0.0.1:50051`", """
-            gRPC and S3 on one port. S3 costs more CPU here, because requests are relayed
-            to the S3 port""", "GRPC_BIND_ADDR", "--api"),
+            gRPC and S3 on one port""", "GRPC_BIND_ADDR", "--api"),
     ANVIL_ADMIN_BIND_ADDR(ADDRESSES, "G U", LOCAL, "", """
             A second address like that of the API. If it is set, it is the only one that serves
             [the admin APIs](security.md#ports)"""),
@@ -239,7 +238,7 @@ public enum KnownSetting {
     ANVIL_USER_REQUESTS_PER_SECOND(LIMITS, "G U", SHARED, "`0`", """
             Requests per second of one user, at each gateway. `0`: no limit"""),
     ANVIL_MAX_CONNECTIONS(LIMITS, "G U", LOCAL, "`0`", """
-            Connections of the S3 port. `0`: as many as the memory and the limit of open files allow
+            Connections with HTTP/1.1, on both ports. `0`: as many as the memory and the limit of open files allow
             ([The JVM](#the-jvm)). At the limit, a
             new connection displaces an idle or unfinished one"""),
     ANVIL_CLIENT_SILENCE(LIMITS, "G U", SHARED, "`60s`", """

@@ -1,0 +1,114 @@
+package dev.anvil.gateway.protocol.http.server;
+
+import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the connections with HTTP/2 on all ports. If there are too many, a new one replaces the one that has been idle
+ * for the longest time.
+ *
+ * <p>Also limits the S3 requests that wait for a processor, because a few connections can start more requests than
+ * thousands with HTTP/1.1. A request that runs is limited by the admission like any other.
+ */
+final class Http2ConnectionLimiter {
+    /** The value of {@code idleSinceNanos} for busy connections. Idle connections never have it. */
+    private static final long BUSY = 0;
+
+    /** While all connections are busy, there can be this many times the limit. Further ones are refused. */
+    private static final int BUSY_FACTOR = 2;
+
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final int limit;
+    private final long maxStartingBytes;
+    private final AtomicLong startingBytes = new AtomicLong();
+
+    Http2ConnectionLimiter(int limit, long maxStartingBytes) {
+        this.limit = limit;
+        this.maxStartingBytes = maxStartingBytes;
+    }
+
+    final class Connection {
+        private final Channel channel;
+        private volatile long idleSinceNanos = System.nanoTime() | 1;
+        private final AtomicLong ownStartingBytes = new AtomicLong();
+
+        private Connection(Channel channel) {
+            this.channel = channel;
+        }
+
+        /**
+         * Returns whether this connection can start another S3 request. It can have as many as remain for all others.
+         * Busy connections therefore get equal shares over time, and leave one for a new connection.
+         */
+        boolean mayStartRequest() {
+            return ownStartingBytes.get() < maxStartingBytes - startingBytes.get();
+        }
+
+        /** @param bytes the memory of a request that begins to wait for a processor; negative when it runs */
+        void countStarting(long bytes) {
+            ownStartingBytes.addAndGet(bytes);
+            startingBytes.addAndGet(bytes);
+        }
+
+        /** Closes the connection after it has been idle for this long, or for up to a fifth longer. */
+        void closeWhenIdleFor(Duration timeout) {
+            long interval = timeout.toNanos() / 5;
+            Future<?> timer = channel.eventLoop()
+                    .scheduleWithFixedDelay(
+                            () -> {
+                                if (idleSinceNanos != BUSY && System.nanoTime() - idleSinceNanos > timeout.toNanos()) {
+                                    var _ = channel.close();
+                                }
+                            },
+                            interval,
+                            interval,
+                            TimeUnit.NANOSECONDS);
+            channel.closeFuture().addListener(_ -> timer.cancel(false));
+        }
+
+        void markBusy() {
+            idleSinceNanos = BUSY;
+        }
+
+        void markIdle() {
+            idleSinceNanos = System.nanoTime() | 1;
+        }
+    }
+
+    int size() {
+        return connections.size();
+    }
+
+    synchronized Connection add(Channel channel) {
+        Connection added = new Connection(channel);
+        if (connections.size() >= limit && !displaceIdle() && connections.size() >= BUSY_FACTOR * limit) {
+            UnverifiedConnectionLimiter.closeAtOnce(channel);
+            return added;
+        }
+        connections.add(added);
+        channel.closeFuture().addListener(_ -> connections.remove(added));
+        return added;
+    }
+
+    /** Returns whether there was an idle connection. */
+    private boolean displaceIdle() {
+        long now = System.nanoTime();
+        Optional<Connection> oldest = connections.stream()
+                .filter(connection -> connection.idleSinceNanos != BUSY)
+                .max(Comparator.comparingLong(connection -> now - connection.idleSinceNanos));
+        oldest.ifPresent(connection -> {
+            // At once, so that the next connection displaces another one.
+            connections.remove(connection);
+            UnverifiedConnectionLimiter.closeAtOnce(connection.channel);
+        });
+        return oldest.isPresent();
+    }
+}

@@ -1,0 +1,12 @@
+package dev.anvil.gateway.protocol.http.server;
+
+import dev.anvil.s3.error.S3ErrorException;
+
+/** Serves the requests of all ports and protocols. */
+public interface RequestHandler {
+    /** Runs on the thread of the request. If it returns without a complete response, the exchange is aborted. */
+    void handle(Exchange exchange);
+
+    /** Answers a request that is malformed or finds no memory. It runs on an event loop, and must not wait. */
+    void refuse(Exchange exchange, S3ErrorException error);
+}
