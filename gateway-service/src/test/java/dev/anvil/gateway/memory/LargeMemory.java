@@ -9,8 +9,8 @@ import dev.anvil.runtime.memory.MemoryBudget;
 public final class LargeMemory {
     private LargeMemory() {}
 
-    public static ClientMemory withPlaces(int places) {
-        return new ClientMemory(1 << 30, places, places);
+    public static ClientMemory withPermits(int permits) {
+        return new ClientMemory(1 << 30, permits, permits);
     }
 
     public static MemoryAccount account() {

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.memory;
 
-import static dev.anvil.gateway.memory.LargeMemory.withPlaces;
+import static dev.anvil.gateway.memory.LargeMemory.withPermits;
 
 import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
@@ -201,7 +201,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
         context.registerBean(
                 Admission.class,
-                () -> new Admission(withPlaces(64), 1_000, Duration.ofSeconds(10), MinRate.NONE, System::nanoTime));
+                () -> new Admission(withPermits(64), 1_000, Duration.ofSeconds(10), MinRate.NONE, System::nanoTime));
         context.registerBean(
                 EventTargets.class,
                 () -> new EventTargets(

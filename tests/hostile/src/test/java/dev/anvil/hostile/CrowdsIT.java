@@ -438,11 +438,11 @@ class CrowdsIT {
 
     @Test
     void tenTimesTheCapacityCompletesMostOfTheBestRate() throws Exception {
-        int places = (int) WatchersIT.metric(up, "anvil_s3_requests_limit");
+        int permits = (int) WatchersIT.metric(up, "anvil_s3_requests_limit");
         String request = get("signed", "small");
         AtomicLong completed = new AtomicLong();
-        CountDownLatch running = new CountDownLatch(10 * places);
-        gather(10 * places, number -> {
+        CountDownLatch running = new CountDownLatch(10 * permits);
+        gather(10 * permits, number -> {
             for (boolean first = true; finish.getCount() > 0; first = false) {
                 try (CrowdClient client = connect()) {
                     String response = client.send(request).response();
@@ -452,7 +452,7 @@ class CrowdsIT {
                     while (finish.getCount() > 0 && !response.contains("Connection: close")) {
                         assertThat(response).startsWith(OK);
                         completed.incrementAndGet();
-                        if (number >= places) {
+                        if (number >= permits) {
                             overload.await();
                         }
                         response = client.send(request).response();
@@ -468,9 +468,10 @@ class CrowdsIT {
         Duration overloaded = Duration.ZERO;
         for (int turn = 0; turn < turns; turn++) {
             overload = new CountDownLatch(1);
-            best = best.plus(timePerThousand(completed, 20 * places).dividedBy(turns));
+            best = best.plus(timePerThousand(completed, 20 * permits).dividedBy(turns));
             overload.countDown();
-            overloaded = overloaded.plus(timePerThousand(completed, 20 * places).dividedBy(turns));
+            overloaded =
+                    overloaded.plus(timePerThousand(completed, 20 * permits).dividedBy(turns));
         }
         disperse();
         System.out.println(

@@ -4,7 +4,7 @@ package dev.anvil.hostile;
 final class Many {
     static final int REQUESTS = 120;
 
-    /** Half of the places for requests, so that one user does not compete with itself. */
+    /** Half of the permits for requests, so that one user does not compete with itself. */
     static final int REQUESTS_OF_ONE_USER = 40;
 
     static final int CONNECTIONS = 400;

@@ -18,14 +18,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Isolated, because the test counts the places of the instance. */
+/** Isolated, because the test counts the permits of the instance. */
 @Isolated
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class SlowTransfersIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void pausedTransfersHaveNoPlaceAndContinueAtTheRightByte(boolean encrypted, Instance up) throws Exception {
+    void pausedTransfersHaveNoPermitAndContinueAtTheRightByte(boolean encrypted, Instance up) throws Exception {
         SigV4 user = new SigV4(up.s3Endpoint(), up.keys().id(), up.keys().secret(), up.region());
         String bucket = "paused-" + encrypted;
         byte[] content = new byte[12_000_001];

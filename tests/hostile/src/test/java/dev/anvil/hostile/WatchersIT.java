@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Isolated, because the tests count the watchers and the places of the instance. */
+/** Isolated, because the tests count the watchers and the permits of the instance. */
 @Isolated
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
@@ -98,7 +98,7 @@ class WatchersIT {
     }
 
     @Test
-    void watchersHaveNoPlacesAndEndWhenTheyAreCancelled(Instance up) throws Exception {
+    void watchersHaveNoPermitsAndEndWhenTheyAreCancelled(Instance up) throws Exception {
         SigV4 user = new SigV4(up.s3Endpoint(), up.keys().id(), up.keys().secret(), up.region());
         try (S3Client s3 = up.client();
                 GatewayConnection server = connect(up, up.keys())) {

@@ -43,7 +43,7 @@ public final class HistorySpaceGuard {
     /** Less than the 30 seconds after which AWS's SDKs give up. Their retries wait again. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
-    /** Waiting writes keep their admission, so they must leave most places to reads and deletions. */
+    /** Waiting writes keep their admission, so they must leave most permits to reads and deletions. */
     private static final int MAX_WAITING = 16;
 
     /** A full drive frees thinly spread garbage only until it has this much room. */

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.operation.body;
 
-/** Lets an upload wait for a slow client without its place. */
+/** Lets an upload wait for a slow client without its permit. */
 public interface UploadPace {
-    /** For bodies that keep their place. */
+    /** For bodies that keep their permit. */
     UploadPace NONE = new UploadPace() {
         @Override
         public boolean isCrowded() {

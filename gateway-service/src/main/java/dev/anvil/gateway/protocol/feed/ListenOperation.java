@@ -109,7 +109,7 @@ final class ListenOperation implements S3OperationProvider {
         return send(request, page, out);
     }
 
-    /** The request has no place before and after this, and therefore none between two attempts. */
+    /** The request has no permit before and after this, and therefore none between two attempts. */
     private String next(S3Request.OfBucket request, String cursor, OutputStream out) {
         Suspension suspension = request.context().suspension();
         try {

@@ -29,8 +29,8 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives every unary call with a token a place while its method runs, and further places for a large response. The
- * response then counts for the unread responses of the port. Uploads and downloads take their places themselves.
+ * Gives every unary call with a token a permit while its method runs, and further permits for a large response. The
+ * response then counts for the unread responses of the port. Uploads and downloads take their permits themselves.
  */
 @Component
 @GlobalServerInterceptor
@@ -84,7 +84,7 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
 
     private final class AdmittedCall<Q, A> extends SimpleForwardingServerCall<Q, A> implements Suspension {
         private final UserId user;
-        private Admission.@Nullable Place place;
+        private Admission.@Nullable Permit permit;
         private WatcherLimits.@Nullable Reservation watcher;
         private int requestBytes;
 
@@ -98,7 +98,7 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
             SlowTransferDetector transfer = admission.transfer(SlowTransferDetector.Connection.NONE);
             try {
                 Demand demand = requestBytes > SMALL_REQUEST_BYTES ? Demand.REQUEST_WITH_DATA : Demand.REQUEST;
-                place = admission.enter(ClientIdentity.of(user), demand, transfer);
+                permit = admission.enter(ClientIdentity.of(user), demand, transfer);
                 if (!Context.current().isCancelled()) {
                     ScopedValue.where(RUNNING, this).run(method);
                 }
@@ -117,18 +117,18 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
                 watcher = GrpcCallMemoryLimiter.moveTo(
                         bytes -> limits.reserveGrpc(ApiCaller.current().user(), peer, bytes + 2L * requestBytes));
             }
-            releasePlace();
+            releasePermit();
         }
 
         @Override
         public void resume() {
-            place = admission.enter(
+            permit = admission.enter(
                     ClientIdentity.of(user), Demand.WATCHER, admission.transfer(SlowTransferDetector.Connection.NONE));
         }
 
         @Override
         public void sendMessage(A response) {
-            Objects.requireNonNull(place, "a unary method must respond before it returns")
+            Objects.requireNonNull(permit, "a unary method must respond before it returns")
                     .reserveForResponse(((MessageLite) response).getSerializedSize());
             super.sendMessage(response);
         }
@@ -140,17 +140,17 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
         }
 
         private void leave() {
-            releasePlace();
+            releasePermit();
             if (watcher != null) {
                 watcher.close();
                 watcher = null;
             }
         }
 
-        private void releasePlace() {
-            if (place != null) {
-                place.close();
-                place = null;
+        private void releasePermit() {
+            if (permit != null) {
+                permit.close();
+                permit = null;
             }
         }
     }

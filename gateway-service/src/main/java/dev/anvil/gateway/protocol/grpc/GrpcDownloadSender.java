@@ -30,7 +30,7 @@ final class GrpcDownloadSender {
         void run() throws IOException;
     }
 
-    /** With the unsent bytes, it fits into the account of unread responses once for every place. */
+    /** With the unsent bytes, it fits into the account of unread responses once for every permit. */
     private static final int MAX_CHUNK_BYTES = 128 << 10;
 
     private static final int MAX_UNSENT_BYTES = 128 << 10;
@@ -66,7 +66,8 @@ final class GrpcDownloadSender {
     }
 
     private void get(ApiCaller caller, Download download) throws IOException {
-        try (Admission.Place _ = admission.enter(ClientIdentity.of(caller.user().id()), Demand.REQUEST, transfer)) {
+        try (Admission.Permit _ =
+                admission.enter(ClientIdentity.of(caller.user().id()), Demand.REQUEST, transfer)) {
             download.run();
         }
     }

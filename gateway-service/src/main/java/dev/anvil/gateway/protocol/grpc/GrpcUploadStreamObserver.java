@@ -41,7 +41,7 @@ final class GrpcUploadStreamObserver implements StreamObserver<PutObjectRequest>
     }
 
     private PutObjectResponse put() throws IOException {
-        try (Admission.Place _ =
+        try (Admission.Permit _ =
                 admission.enter(ClientIdentity.of(caller.user().id()), Demand.GRPC_UPLOAD, chunks.transfer())) {
             ObjectMetadata metadata = chunks.begin();
             return upload.put(metadata, chunks);

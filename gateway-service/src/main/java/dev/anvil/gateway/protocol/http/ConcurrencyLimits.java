@@ -8,8 +8,8 @@ import dev.anvil.runtime.memory.MemoryBudget;
  * The limits for clients, from the settings or else derived from the memory and the limit of open files.
  *
  * @param bytes the size of the {@link ClientMemory}
- * @param minRequests the places that remain beside any crowd
- * @param requests the places without a crowd
+ * @param minRequests the permits that remain beside any crowd
+ * @param requests the permits without a crowd
  * @param connections the connections with HTTP/1.1, on all ports together
  * @param connectionBytes the memory of such a connection while it is idle
  * @param http2Connections the connections with HTTP/2, which have a memory account of their own
@@ -22,8 +22,8 @@ record ConcurrencyLimits(
     private static final long TLS_CONNECTION_BYTES = 14 << 10;
 
     private static final int PERCENT = 74;
-    /** What remains for all other purposes if the number of places is set. */
-    private static final int MIN_PERCENT_BESIDE_PLACES = 14;
+    /** What remains for all other purposes if the number of permits is set. */
+    private static final int MIN_PERCENT_BESIDE_PERMITS = 14;
 
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_CONNECTIONS = 64;
@@ -38,16 +38,16 @@ record ConcurrencyLimits(
      */
     static ConcurrencyLimits of(MemoryBudget memory, boolean tls, long maxFiles, int maxRequests, int maxConnections) {
         int minRequests = maxRequests > 0 ? maxRequests : MIN_REQUESTS;
-        long needed = minRequests * ClientMemory.PLACE_BYTES
+        long needed = minRequests * ClientMemory.PERMIT_BYTES
                 + Math.max(
-                        memory.share(MemoryArea.HEAP, MIN_PERCENT_BESIDE_PLACES),
+                        memory.share(MemoryArea.HEAP, MIN_PERCENT_BESIDE_PERMITS),
                         2 * connectionBytes(tls) * maxConnections);
         long bytes = Math.max(needed, memory.share(MemoryArea.HEAP, PERCENT));
         int requests = maxRequests > 0
                 ? maxRequests
-                : Math.clamp(ClientMemory.placesIn(bytes), MIN_REQUESTS, Integer.MAX_VALUE);
-        long affordable =
-                Math.min((bytes - minRequests * ClientMemory.PLACE_BYTES) / 3 / connectionBytes(tls), maxFiles / 8 * 5);
+                : Math.clamp(ClientMemory.permitsIn(bytes), MIN_REQUESTS, Integer.MAX_VALUE);
+        long affordable = Math.min(
+                (bytes - minRequests * ClientMemory.PERMIT_BYTES) / 3 / connectionBytes(tls), maxFiles / 8 * 5);
         int connections =
                 maxConnections > 0 ? maxConnections : Math.clamp(affordable, MIN_CONNECTIONS, Integer.MAX_VALUE);
         long http2 = Math.min(memory.share(MemoryArea.DIRECT, 100) / DIRECT_PER_HTTP2_CONNECTION, maxFiles / 8);

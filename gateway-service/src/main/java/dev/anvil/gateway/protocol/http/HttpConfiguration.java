@@ -147,7 +147,7 @@ class HttpConfiguration {
         Admission admission =
                 new Admission(memory, limits.connections(), ADMISSION_TIMEOUT, settings.minRate(), System::nanoTime);
         Gauge.builder("anvil.s3.requests.parked", admission, Admission::parked).register(meters);
-        Gauge.builder("anvil.s3.requests.active", admission, Admission::placesInUse)
+        Gauge.builder("anvil.s3.requests.active", admission, Admission::permitsInUse)
                 .register(meters);
         Gauge.builder("anvil.s3.requests.waiting", admission, Admission::waiting)
                 .register(meters);

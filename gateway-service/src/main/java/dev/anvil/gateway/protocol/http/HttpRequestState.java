@@ -1,7 +1,5 @@
 package dev.anvil.gateway.protocol.http;
 
-import dev.anvil.gateway.protocol.http.TargetResolver.ObjectPath;
-
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
 import dev.anvil.gateway.protocol.s3.S3Request;
@@ -38,7 +36,7 @@ final class HttpRequestState implements AutoCloseable {
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
-    private Admission.@Nullable Place place;
+    private Admission.@Nullable Permit permit;
     private WatcherLimits.@Nullable Reservation watcher;
     private @Nullable LoadRefusals refusals;
     private long suspendedNanos;
@@ -102,15 +100,15 @@ final class HttpRequestState implements AutoCloseable {
 
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */
     void awaitAdmission(Admission admission, Caller requester) {
-        Demand demand = place == null ? Demand.REQUEST : Demand.REQUEST_WITH_DATA;
+        Demand demand = permit == null ? Demand.REQUEST : Demand.REQUEST_WITH_DATA;
         leave();
-        place = admission.enter(identityOf(requester), demand, transfer);
+        permit = admission.enter(identityOf(requester), demand, transfer);
     }
 
     /** Waits for admission as a request that has not shown any right yet. */
     void awaitAdmissionAsUnverified(Admission admission) {
         leave();
-        place = admission.enter(ClientIdentity.UNVERIFIED.from(client), Demand.REQUEST_WITH_DATA, transfer);
+        permit = admission.enter(ClientIdentity.UNVERIFIED.from(client), Demand.REQUEST_WITH_DATA, transfer);
     }
 
     private ClientIdentity identityOf(Caller requester) {
@@ -136,7 +134,7 @@ final class HttpRequestState implements AutoCloseable {
             public void resume() {
                 countSuspension();
                 leave();
-                place = admission.enter(identityOf(user), Demand.WATCHER, transfer);
+                permit = admission.enter(identityOf(user), Demand.WATCHER, transfer);
             }
         };
     }
@@ -154,18 +152,18 @@ final class HttpRequestState implements AutoCloseable {
     }
 
     private void leave() {
-        if (place != null) {
-            place.close();
-            place = null;
+        if (permit != null) {
+            permit.close();
+            permit = null;
         }
     }
 
-    /** Requests without a place get only errors and the results of health checks. */
+    /** Requests without a permit get only errors and the results of health checks. */
     void reserveForResponse(long bytes) {
-        if (place != null) {
-            place.reserveForResponse(bytes);
+        if (permit != null) {
+            permit.reserveForResponse(bytes);
         } else if (bytes > MAX_ERROR_BYTES) {
-            throw new IllegalStateException("a request without a place has a response of " + bytes + " bytes");
+            throw new IllegalStateException("a request without a permit has a response of " + bytes + " bytes");
         }
     }
 
@@ -330,12 +328,12 @@ final class HttpRequestState implements AutoCloseable {
         return loggedStatus == null ? sentStatus : loggedStatus;
     }
 
-    boolean hasPlace() {
-        return place != null;
+    boolean hasPermit() {
+        return permit != null;
     }
 
-    Admission.Place place() {
-        return Objects.requireNonNull(place, "content is transferred without a place");
+    Admission.Permit permit() {
+        return Objects.requireNonNull(permit, "content is transferred without a permit");
     }
 
     boolean bodyWasRead() {

@@ -50,7 +50,7 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
     @Override
     public boolean isCrowded() {
         if (crowded == null) {
-            crowded = state.place().isCrowdedByUploads();
+            crowded = state.permit().isCrowdedByUploads();
         }
         return crowded;
     }
@@ -59,12 +59,12 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
     public void allowParking(long bytes) {
         long length = exchange.request().length();
         if (length > LARGE_BYTES || length == RequestHead.UNKNOWN_LENGTH) {
-            state.place().requireRoom();
+            state.permit().requireRoom();
         }
         heldBytes = bytes + RECEIVED_BYTES;
     }
 
-    /** A parked upload fills the buffer, so that it does not need a place for each packet. */
+    /** A parked upload fills the buffer, so that it does not need a permit for each packet. */
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         if (length == 0) {
@@ -76,7 +76,7 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
                 count = receive(bytes, offset + total, length - total);
             }
             parkedNanos = null;
-            pace.resume(state.place(), since);
+            pace.resume(state.permit(), since);
             exchange.readAhead(true);
         }
         pace.transferred(Math.max(0, total));
@@ -103,20 +103,20 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
         return count;
     }
 
-    /** Waits with the place while the patience lasts, and then without it if there is room. */
+    /** Waits with the permit while the patience lasts, and then without it if there is room. */
     private void await(long silenceLeftNanos) throws IOException {
         if (silenceLeftNanos <= 0) {
             throw abort("the client has stopped sending the request");
         }
         if (heldBytes != null && parkedNanos == null) {
-            long patience = pace.patienceNanos(state.place());
+            long patience = pace.patienceNanos(state.permit());
             if (patience > 0) {
                 long before = exchange.waitedNanos();
                 exchange.awaitBody(patience, transfer);
                 pace.waited(exchange.waitedNanos() - before);
                 return;
             }
-            if (state.place().park(heldBytes)) {
+            if (state.permit().park(heldBytes)) {
                 parkedNanos = System.nanoTime();
                 exchange.readAhead(false);
             }

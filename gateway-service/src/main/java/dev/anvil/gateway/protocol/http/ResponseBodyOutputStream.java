@@ -53,12 +53,12 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
 
     @Override
     public void requireRoom() {
-        state.place().requireRoom();
+        state.permit().requireRoom();
     }
 
     @Override
     public boolean isCrowded() {
-        return state.place().isCrowded();
+        return state.permit().isCrowded();
     }
 
     @Override
@@ -80,17 +80,17 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
         if (sentSinceWait > MIN_KEPT_BYTES && isCrowded()) {
             exchange.limitBuffers(transfer);
         }
-        Admission.Place place = state.place();
+        Admission.Permit permit = state.permit();
         boolean sent;
         do {
             long bytesBefore = exchange.sentBytes();
             long waitedBefore = exchange.waitedNanos();
-            sent = exchange.trySend(units, Math.max(0, pace.patienceNanos(place)), transfer);
+            sent = exchange.trySend(units, Math.max(0, pace.patienceNanos(permit)), transfer);
             pace.waited(exchange.waitedNanos() - waitedBefore);
             pace.transferred(Math.toIntExact(exchange.sentBytes() - bytesBefore));
-        } while (!sent && pace.patienceNanos(place) > 0);
+        } while (!sent && pace.patienceNanos(permit) > 0);
         if (!sent) {
-            keepRestOfUnit(units, place.hasAmpleRoom() ? Integer.MAX_VALUE : MIN_KEPT_BYTES);
+            keepRestOfUnit(units, permit.hasAmpleRoom() ? Integer.MAX_VALUE : MIN_KEPT_BYTES);
         }
         // The next unit would be read for a client that takes only a part of it, and then be read again.
         boolean filled = pace.wasSlow() && exchange.isLimited() && sentSinceWait + largestUnit > Exchange.REFILL_BYTES;
@@ -109,11 +109,11 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
 
     @Override
     public void awaitClient(long heldBytes) throws IOException {
-        Admission.Place place = state.place();
+        Admission.Permit permit = state.permit();
         ByteBuffer[] rest = {ByteBuffer.wrap(kept)};
         kept = NONE;
         sentSinceWait = 0;
-        if (!place.park(heldBytes + rest[0].capacity() + exchange.unsentBytes())) {
+        if (!permit.park(heldBytes + rest[0].capacity() + exchange.unsentBytes())) {
             exchange.send(rest, transfer);
             return;
         }
@@ -124,7 +124,7 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
             }
             exchange.awaitRoom(PROBE_INTERVAL, transfer);
         } while (!exchange.trySend(rest, 0, transfer));
-        pace.resume(place, start);
+        pace.resume(permit, start);
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.anvil.gateway.protocol.http;
 
-import dev.anvil.gateway.protocol.s3.S3Response.Header;
-
 import dev.anvil.gateway.protocol.http.server.Exchange;
 import dev.anvil.gateway.protocol.http.server.HeaderEncoding;
 import dev.anvil.gateway.protocol.http.server.ResponseHead;
@@ -89,7 +87,7 @@ final class ResponseWriter {
         }
     }
 
-    /** Never waits if the request has no place. */
+    /** Never waits if the request has no permit. */
     void writeError(S3Response response) {
         try {
             write(response);
@@ -146,12 +144,12 @@ final class ResponseWriter {
         ResponseBuffer document = new ResponseBuffer(state::reserveForResponse);
         writer.writeTo(document);
         if (document.size() <= MAX_WHOLE_BYTES
-                || !state.hasPlace()
+                || !state.hasPermit()
                 || exchange.request().isHead()) {
             respond(document.size(), trailer, document.chunks());
             return;
         }
-        // The request has its places meanwhile, and waiting requests can end the transfer.
+        // The request has its permits meanwhile, and waiting requests can end the transfer.
         begin(document.size());
         exchange.send(document.chunks().stream().map(ByteBuffer::wrap).toArray(ByteBuffer[]::new), state.transfer());
         exchange.end(state.transfer());

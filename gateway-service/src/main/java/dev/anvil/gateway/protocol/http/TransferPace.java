@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.gateway.security.admission.Admission;
 
-/** Decides when a transfer has waited so long for its client that it should give up its place. */
+/** Decides when a transfer has waited so long for its client that it should give up its permit. */
 final class TransferPace {
     /** The waits are added up for this many bytes. */
     private static final int UNIT_BYTES = 256 << 10;
@@ -11,9 +11,9 @@ final class TransferPace {
     private long bytes;
     private boolean wasSlow;
 
-    /** Returns how much longer to wait with the place. A client that was slow last time is not waited for. */
-    long patienceNanos(Admission.Place place) {
-        return wasSlow ? 0 : place.patienceNanos() - waitedNanos;
+    /** Returns how much longer to wait with the permit. A client that was slow last time is not waited for. */
+    long patienceNanos(Admission.Permit permit) {
+        return wasSlow ? 0 : permit.patienceNanos() - waitedNanos;
     }
 
     boolean wasSlow() {
@@ -32,9 +32,9 @@ final class TransferPace {
         }
     }
 
-    /** Takes a place again for a transfer that was parked at this time. */
-    void resume(Admission.Place place, long parkedNanos) {
-        wasSlow = System.nanoTime() - parkedNanos > place.patienceNanos();
-        place.resume();
+    /** Takes a permit again for a transfer that was parked at this time. */
+    void resume(Admission.Permit permit, long parkedNanos) {
+        wasSlow = System.nanoTime() - parkedNanos > permit.patienceNanos();
+        permit.resume();
     }
 }

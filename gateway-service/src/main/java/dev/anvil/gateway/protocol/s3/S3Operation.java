@@ -269,7 +269,7 @@ public enum S3Operation {
         return this == GET_BUCKET_LOCATION || this == PREFLIGHT_BUCKET || this == PREFLIGHT_OBJECT;
     }
 
-    /** Such requests are not forwarded to another region, because they would keep a place while they wait. */
+    /** Such requests are not forwarded to another region, because they would keep a permit while they wait. */
     public boolean waitsForEvents() {
         return this == READ_EVENTS || this == LISTEN_BUCKET_NOTIFICATION;
     }

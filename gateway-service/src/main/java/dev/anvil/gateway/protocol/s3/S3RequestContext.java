@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /**
  * The properties that all requests have.
  *
- * @param admitAs waits for a place of the caller that the body of the request has proven
+ * @param admitAs waits for a permit of the caller that the body of the request has proven
  */
 public record S3RequestContext(
         String requestId,

@@ -30,8 +30,7 @@ import java.util.function.Supplier;
  * </pre>
  *
  * <ul>
- *   <li>A <b>running</b> request has a <em>permit</em> for 3 MiB, or several for a large response or a query. The
- *       metrics and the operator's documents call a permit a place.
+ *   <li>A <b>running</b> request has a <em>permit</em> for 3 MiB, or several for a large response or a query.
  *   <li>A <b>queued</b> request waits for a permit. It fails with {@code SlowDown} after the <em>timeout</em>, or at
  *       once if the queue of its client is full. A request that finds a free permit skips this state.
  *   <li>A <b>parked</b> transfer waits for its slow client. It has exchanged its permit for the bytes that it really
@@ -73,7 +72,7 @@ import java.util.function.Supplier;
  */
 public final class Admission {
     /** The size of a response that one permit covers. The other half of the permit is for the data behind it. */
-    public static final int RESPONSE_BYTES_PER_PLACE = 1536 << 10;
+    public static final int RESPONSE_BYTES_PER_PERMIT = 1536 << 10;
 
     /** The largest send buffer of a socket, by the default of Linux. */
     public static final long MAX_SOCKET_BYTES = 4 << 20;
@@ -128,7 +127,7 @@ public final class Admission {
     }
 
     /** Waits for the permits of a request, and throws {@code SlowDown} if it gets none. */
-    public Place enter(ClientIdentity client, Demand demand, SlowTransferDetector transfer) {
+    public Permit enter(ClientIdentity client, Demand demand, SlowTransferDetector transfer) {
         lock.lock();
         try {
             Ticket ticket = ledger.open(client, demand, transfer);
@@ -138,7 +137,7 @@ public final class Admission {
                 scheduler.close(ticket);
                 throw e;
             }
-            return new Place(ticket);
+            return new Permit(ticket);
         } finally {
             lock.unlock();
         }
@@ -179,16 +178,16 @@ public final class Admission {
     }
 
     /** The permits of a request, which {@link #close} releases. Only the thread of the request calls its methods. */
-    public final class Place implements AutoCloseable {
+    public final class Permit implements AutoCloseable {
         private final Ticket ticket;
 
-        private Place(Ticket ticket) {
+        private Permit(Ticket ticket) {
             this.ticket = ticket;
         }
 
         /** Takes further permits if a response of this size needs them, and throws {@code SlowDown} if it gets none. */
         public void reserveForResponse(long bytes) {
-            while (bytes > (long) ticket.permits * RESPONSE_BYTES_PER_PLACE) {
+            while (bytes > (long) ticket.permits * RESPONSE_BYTES_PER_PERMIT) {
                 runLocked(() -> {
                     if (!ticket.running) {
                         throw new IllegalStateException("a response is created after the end of its request");
@@ -200,7 +199,7 @@ public final class Admission {
 
         /** Returns how long the transfer should wait for its client before it is parked. */
         public long patienceNanos() {
-            return (placesInUse() < Math.max(1, limit() / 4) ? PARK_AFTER : PARK_AFTER_WHEN_BUSY).toNanos();
+            return (permitsInUse() < Math.max(1, limit() / 4) ? PARK_AFTER : PARK_AFTER_WHEN_BUSY).toNanos();
         }
 
         /** Returns whether slow uploads hold so much that a new one should use small buffers. */
@@ -266,12 +265,12 @@ public final class Admission {
         Duration stuck = callLocked(scheduler::stuckFor);
         return stuck.compareTo(STUCK_AFTER) < 0
                 ? Optional.empty()
-                : Optional.of("all " + limit() + " places for requests are in use, and none was released for "
+                : Optional.of("all " + limit() + " permits for requests are in use, and none was released for "
                         + stuck.toSeconds() + " seconds");
     }
 
     public int limit() {
-        return memory.places();
+        return memory.permits();
     }
 
     public int parked() {
@@ -282,8 +281,8 @@ public final class Admission {
         return callLocked(scheduler::queued);
     }
 
-    public int placesInUse() {
-        return memory.placesInUse();
+    public int permitsInUse() {
+        return memory.permitsInUse();
     }
 
     private void runLocked(Runnable step) {

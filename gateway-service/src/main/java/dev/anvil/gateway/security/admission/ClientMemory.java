@@ -3,46 +3,46 @@ package dev.anvil.gateway.security.admission;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The heap that connections, waiting requests, slow transfers and watchers share with the places of the {@link
- * Admission}, so that each kind of crowd can use nearly all of it. Places get half of what the others leave.
+ * The heap that connections, waiting requests, slow transfers and watchers share with the permits of the {@link
+ * Admission}, so that each kind of crowd can use nearly all of it. Permits get half of what the others leave.
  */
 public final class ClientMemory {
     /**
      * The maximum memory of a running request. An upload needs a stripe with its parity units and blocks that wait for
      * their digests, and the largest documents need less.
      */
-    public static final long PLACE_BYTES = 3 << 20;
+    public static final long PERMIT_BYTES = 3 << 20;
 
     /** This part remains for reading new requests, and for refusing them. */
     private static final int HEADROOM_DIVISOR = 32;
 
     private final long totalBytes;
-    private final int minPlaces;
-    private final int maxPlaces;
+    private final int minPermits;
+    private final int maxPermits;
     private final AtomicLong heldBytes = new AtomicLong();
-    private volatile int placesInUse;
+    private volatile int permitsInUse;
 
-    /** @param minPlaces the places whose memory is never used for anything else */
-    public ClientMemory(long totalBytes, int minPlaces, int maxPlaces) {
+    /** @param minPermits the permits whose memory is never used for anything else */
+    public ClientMemory(long totalBytes, int minPermits, int maxPermits) {
         this.totalBytes = totalBytes;
-        this.minPlaces = minPlaces;
-        this.maxPlaces = maxPlaces;
+        this.minPermits = minPermits;
+        this.maxPermits = maxPermits;
     }
 
-    public static long placesIn(long bytes) {
-        return bytes / 2 / PLACE_BYTES;
+    public static long permitsIn(long bytes) {
+        return bytes / 2 / PERMIT_BYTES;
     }
 
-    int places() {
-        return Math.clamp(placesIn(totalBytes - heldBytes.get()), minPlaces, maxPlaces);
+    int permits() {
+        return Math.clamp(permitsIn(totalBytes - heldBytes.get()), minPermits, maxPermits);
     }
 
-    int placesInUse() {
-        return placesInUse;
+    int permitsInUse() {
+        return permitsInUse;
     }
 
-    void setPlacesInUse(int places) {
-        placesInUse = places;
+    void setPermitsInUse(int permits) {
+        permitsInUse = permits;
     }
 
     public long totalBytes() {
@@ -50,11 +50,11 @@ public final class ClientMemory {
     }
 
     public long usedBytes() {
-        return heldBytes.get() + placesInUse * PLACE_BYTES;
+        return heldBytes.get() + permitsInUse * PERMIT_BYTES;
     }
 
     public long freeBytes() {
-        return totalBytes - heldBytes.get() - Math.max(minPlaces, placesInUse) * PLACE_BYTES;
+        return totalBytes - heldBytes.get() - Math.max(minPermits, permitsInUse) * PERMIT_BYTES;
     }
 
     public long headroomBytes() {

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.security.admission;
 
 /**
- * What a request keeps of its connection while it waits without a place.
+ * What a request keeps of its connection while it waits without a permit.
  *
  * @param bytes the buffers and objects, which are in the {@link ClientMemory} already
  * @param connections 1 for an HTTP request, also on a stream of HTTP/2

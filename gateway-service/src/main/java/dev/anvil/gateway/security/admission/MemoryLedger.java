@@ -61,11 +61,11 @@ final class MemoryLedger {
     }
 
     int limit() {
-        return memory.places();
+        return memory.permits();
     }
 
     int free() {
-        return limit() - memory.placesInUse();
+        return limit() - memory.permitsInUse();
     }
 
     /** Returns the permits that only clients with less than a quarter of all permits may take. */
@@ -128,7 +128,7 @@ final class MemoryLedger {
 
     private void countPermits(Share share, int permits) {
         share.permits += permits;
-        memory.setPlacesInUse(memory.placesInUse() + permits);
+        memory.setPermitsInUse(memory.permitsInUse() + permits);
     }
 
     boolean mayQueue(Ticket ticket) {

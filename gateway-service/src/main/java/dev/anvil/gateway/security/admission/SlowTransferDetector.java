@@ -73,7 +73,7 @@ public final class SlowTransferDetector {
         return responding;
     }
 
-    /** A pause without a place does not count against the next place, and a download may pause for any time. */
+    /** A pause without a permit does not count against the next permit, and a download may pause for any time. */
     synchronized void forgivePause() {
         for (int i = 0; i < leftNanos.length; i++) {
             if (i == AbortThreshold.PARKED.ordinal()) {

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.security.admission;
 
-/** Lets a request wait for events without its place in the {@link Admission}. Only its own thread calls this. */
+/** Lets a request wait for events without its permit in the {@link Admission}. Only its own thread calls this. */
 public interface Suspension {
-    /** For requests that have no place. */
+    /** For requests that have no permit. */
     Suspension NONE = new Suspension() {
         @Override
         public void suspend(WatcherLimits limits) {}
@@ -12,11 +12,11 @@ public interface Suspension {
     };
 
     /**
-     * Releases the place. From the first call to its end, the request counts as a watcher. Throws {@code SlowDown} if
+     * Releases the permit. From the first call to its end, the request counts as a watcher. Throws {@code SlowDown} if
      * there are too many.
      */
     void suspend(WatcherLimits limits);
 
-    /** Waits for a place again, like a new request. */
+    /** Waits for a permit again, like a new request. */
     void resume();
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TokenSignatureVerifier {
     /**
-     * The number of requests that may wait for the providers of an account. Each occupies a place in
+     * The number of requests that may wait for the providers of an account. Each occupies a permit in
      * {@code Admission}, and any account can have providers that do not
      * answer.
      */

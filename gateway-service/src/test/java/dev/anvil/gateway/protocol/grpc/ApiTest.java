@@ -294,9 +294,9 @@ final class ApiTest {
         GetObjectRequest.Builder cat =
                 GetObjectRequest.newBuilder().setBucketName("photos").setObjectKey("cat");
         UserId other = UserId.create();
-        Admission.Place one = admission.enter(
+        Admission.Permit one = admission.enter(
                 ClientIdentity.of(other), Demand.REQUEST, admission.transfer(SlowTransferDetector.Connection.NONE));
-        Admission.Place two = admission.enter(
+        Admission.Permit two = admission.enter(
                 ClientIdentity.of(other), twoPermits(), admission.transfer(SlowTransferDetector.Connection.NONE));
         assertThatThrownBy(() -> put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("UNAVAILABLE");
@@ -305,16 +305,16 @@ final class ApiTest {
         two.close();
         put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS);
         assertThat(get(cat)).hasSize(12);
-        assertThat(admission.placesInUse()).isEqualTo(1);
+        assertThat(admission.permitsInUse()).isEqualTo(1);
         one.close();
     }
 
     @Test
-    void aLargeResponseNeedsPlacesForItsSize() {
+    void aLargeResponseNeedsPermitsForItsSize() {
         addUser("operator", AdminRole.READ_ONLY_VIEWER);
         var admin = as(RegionAdminGrpc.newBlockingStub(channel), "operator");
         ListRegionsRequest request = ListRegionsRequest.getDefaultInstance();
-        api.regionEndpoint = "x".repeat(Admission.RESPONSE_BYTES_PER_PLACE);
+        api.regionEndpoint = "x".repeat(Admission.RESPONSE_BYTES_PER_PERMIT);
 
         try (var _ = admission.enter(
                 ClientIdentity.of(UserId.create()),
@@ -324,7 +324,7 @@ final class ApiTest {
         }
 
         assertThat(admin.listRegions(request).getRegionsCount()).isEqualTo(1);
-        assertThat(admission.placesInUse()).isZero();
+        assertThat(admission.permitsInUse()).isZero();
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.gateway.memory.LargeMemory.withPlaces;
+import static dev.anvil.gateway.memory.LargeMemory.withPermits;
 
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
@@ -80,7 +80,7 @@ public final class MemoryApi implements AutoCloseable {
     final AccessTokenCodec tokens =
             new AccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
     final Admission admission =
-            new Admission(withPlaces(3), 1_000, Duration.ofMillis(50), MinRate.NONE, System::nanoTime);
+            new Admission(withPermits(3), 1_000, Duration.ofMillis(50), MinRate.NONE, System::nanoTime);
     public final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
     volatile String regionEndpoint = "";

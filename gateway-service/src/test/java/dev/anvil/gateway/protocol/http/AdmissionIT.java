@@ -32,10 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which places requests and their responses take. */
+/** Which permits requests and their responses take. */
 @RunsIn(Level.CI)
 class AdmissionIT {
-    private static final int PLACES = 16;
+    private static final int PERMITS = 16;
     private static final int MEBIBYTE = 1 << 20;
     private static final String FORM = "POST /public HTTP/1.1\r\nContent-Type: multipart/form-data; boundary=x\r\n";
     private static final String SIGN_IN = "POST / HTTP/1.1\r\nContent-Type: application/x-www-form-urlencoded\r\n";
@@ -49,7 +49,7 @@ class AdmissionIT {
 
     @BeforeAll
     static void start() {
-        gateway = TestGateway.start("--anvil.max-requests=" + PLACES, "--anvil.user-requests-per-second=10");
+        gateway = TestGateway.start("--anvil.max-requests=" + PERMITS, "--anvil.user-requests-per-second=10");
         user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("public", user.tenant().id(), Map.of("policy", """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:*",
@@ -62,7 +62,7 @@ class AdmissionIT {
     }
 
     @AfterEach
-    void allPlacesAreReleased() throws IOException {
+    void allPermitsAreReleased() throws IOException {
         for (RawClient client : clients) {
             client.close();
         }
@@ -77,7 +77,7 @@ class AdmissionIT {
 
     @ParameterizedTest
     @MethodSource("documents")
-    void anUnreadResponseHasPlacesForItsSize(IntFunction<S3Response> document) throws IOException {
+    void anUnreadResponseHasPermitsForItsSize(IntFunction<S3Response> document) throws IOException {
         gateway.store().tagging = document.apply(11 * MEBIBYTE);
 
         RawClient client = send(GET_DOCUMENT);
@@ -90,23 +90,23 @@ class AdmissionIT {
     @ValueSource(strings = {FORM, SIGN_IN})
     void aVisitorOvertakesRequestsThatHaveShownNoRight(String head) throws IOException {
         gateway.store().tagging = S3Response.ok();
-        for (int i = 0; i < 2 * PLACES; i++) {
+        for (int i = 0; i < 2 * PERMITS; i++) {
             send(head + "Host: 127.0.0.1\r\nContent-Length: 10000\r\n\r\n--x\r\n");
         }
         await().until(() -> requests("waiting") > 0);
 
-        assertThat(requests("active")).isLessThanOrEqualTo(PLACES / 4);
+        assertThat(requests("active")).isLessThanOrEqualTo(PERMITS / 4);
         assertThat(send(GET_DOCUMENT).receive(false).status()).isEqualTo(200);
     }
 
     @Test
-    void anAuthorizedFormLeavesThePlacesOfUnverifiedRequests() throws IOException {
-        for (int i = 0; i < PLACES / 2; i++) {
+    void anAuthorizedFormLeavesThePermitsOfUnverifiedRequests() throws IOException {
+        for (int i = 0; i < PERMITS / 2; i++) {
             send(FORM + "Host: 127.0.0.1\r\nContent-Length: 5000000\r\n\r\n"
                     + "--x\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\na\r\n"
                     + "--x\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + "a".repeat(100));
         }
-        await().until(() -> requests("active") == PLACES / 2);
+        await().until(() -> requests("active") == PERMITS / 2);
     }
 
     static Stream<String> requestsWithPublicSignatures() throws GeneralSecurityException {
@@ -147,7 +147,7 @@ class AdmissionIT {
         RawClient visitor;
         try (var _ = admission.enter(
                 ClientIdentity.presignedBy(user.user()),
-                new Demand(PLACES - PLACES / 8, Demand.Holding.NOTHING, null),
+                new Demand(PERMITS - PERMITS / 8, Demand.Holding.NOTHING, null),
                 admission.transfer(SlowTransferDetector.Connection.NONE))) {
             visitor = send(request);
             await().until(() -> requests("waiting") == 1);

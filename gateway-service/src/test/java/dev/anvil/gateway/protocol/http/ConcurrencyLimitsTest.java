@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ConcurrencyLimitsTest {
     @Test
-    void placesFollowTheMemory() {
+    void permitsFollowTheMemory() {
         assertThat(limits(64, 0, 0).requests()).isEqualTo(16);
         assertThat(limits(512, 0, 0).requests()).isEqualTo(39);
         assertThat(limits(16 << 10, 0, 0).requests()).isGreaterThan(1_000);

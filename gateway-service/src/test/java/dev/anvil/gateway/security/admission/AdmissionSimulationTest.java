@@ -90,7 +90,7 @@ class AdmissionSimulationTest {
             maxPermits = random.nextInt(8, 33);
             maxQueries = random.nextInt(1, 5);
             maxConnections = random.nextInt(30, 400);
-            memory = new ClientMemory(2L * maxPermits * ClientMemory.PLACE_BYTES, 8, maxPermits);
+            memory = new ClientMemory(2L * maxPermits * ClientMemory.PERMIT_BYTES, 8, maxPermits);
             scheduler = new AdmissionScheduler(memory, maxConnections, maxQueries, () -> nanos);
             flooders.add(ClientIdentity.presignedBy(user(0)));
             for (int number = random.nextInt(1, 4); number > 0; number--) {
@@ -156,8 +156,8 @@ class AdmissionSimulationTest {
                 parked += ticket.parked ? 1 : 0;
                 bytes += CONNECTION_BYTES + (ticket.parked ? request.bufferBytes : 0);
             }
-            require(memory.placesInUse() == permits, "the permits add up");
-            require(memory.usedBytes() == bytes + permits * ClientMemory.PLACE_BYTES, "the bytes add up");
+            require(memory.permitsInUse() == permits, "the permits add up");
+            require(memory.usedBytes() == bytes + permits * ClientMemory.PERMIT_BYTES, "the bytes add up");
             require(scheduler.queued() == queued && scheduler.ledger().parked() == parked, "the gauges are right");
             require(permits < maxPermits + Demand.GRPC_UPLOAD.permits(), "the permits are limited");
             require(memory.usedBytes() <= memory.totalBytes() + overdraftBytes(), "the memory is limited");
@@ -174,7 +174,7 @@ class AdmissionSimulationTest {
 
         /** A gRPC upload is admitted with one free permit. */
         private static long overdraftBytes() {
-            return (Demand.GRPC_UPLOAD.permits() - 1) * ClientMemory.PLACE_BYTES;
+            return (Demand.GRPC_UPLOAD.permits() - 1) * ClientMemory.PERMIT_BYTES;
         }
 
         private final class Request {

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.security.admission;
 
-import static dev.anvil.gateway.memory.LargeMemory.withPlaces;
-import static dev.anvil.gateway.security.admission.Admission.RESPONSE_BYTES_PER_PLACE;
+import static dev.anvil.gateway.memory.LargeMemory.withPermits;
+import static dev.anvil.gateway.security.admission.Admission.RESPONSE_BYTES_PER_PERMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -41,19 +41,19 @@ class AdmissionTest {
 
     private final AtomicLong nanos = new AtomicLong(1);
 
-    /** A transfer that gives its place back when it is ended. */
+    /** A transfer that gives its permit back when it is ended. */
     private final class Upload {
         final SlowTransferDetector transfer;
-        private final Admission.Place place;
+        private final Admission.Permit permit;
 
-        Upload(Function<SlowTransferDetector, Admission.Place> admission) {
+        Upload(Function<SlowTransferDetector, Admission.Permit> admission) {
             this(admission, 0);
         }
 
-        Upload(Function<SlowTransferDetector, Admission.Place> admission, int connections) {
+        Upload(Function<SlowTransferDetector, Admission.Permit> admission, int connections) {
             transfer = new SlowTransferDetector(
                     MinRate.NONE, _ -> leave(), new ConnectionCost(0, connections), nanos::get);
-            place = admission.apply(transfer);
+            permit = admission.apply(transfer);
         }
 
         Upload receives(int bytes, int seconds) {
@@ -64,7 +64,7 @@ class AdmissionTest {
         }
 
         void leave() {
-            place.close();
+            permit.close();
         }
     }
 
@@ -72,7 +72,7 @@ class AdmissionTest {
         return new Upload(as(ClientIdentity.of(user), admission));
     }
 
-    private Admission.Place enter(Admission admission, UserId user, int count) {
+    private Admission.Permit enter(Admission admission, UserId user, int count) {
         Demand.Holding holding = count > 1 ? Demand.Holding.REQUEST_DATA : Demand.Holding.NOTHING;
         return admission.enter(ClientIdentity.of(user), new Demand(count, holding, null), transfer());
     }
@@ -85,7 +85,7 @@ class AdmissionTest {
     private Thread waiting(Admission admission, UserId user, int count, Runnable admitted) {
         int before = admission.waiting();
         Thread thread = Thread.ofVirtual().start(() -> {
-            Admission.Place _ = enter(admission, user, count);
+            Admission.Permit _ = enter(admission, user, count);
             admitted.run();
         });
         while (admission.waiting() == before && thread.isAlive()) {
@@ -95,59 +95,59 @@ class AdmissionTest {
     }
 
     @Test
-    void refusesARequestWhenAllPlacesAreTaken() {
-        Admission admission = admission(withPlaces(3), 1_000, SHORT);
-        Admission.Place first = enter(admission, USER, 1);
-        Admission.Place second = enter(admission, USER, 2);
-        assertThat(admission.placesInUse()).isEqualTo(3);
+    void refusesARequestWhenAllPermitsAreTaken() {
+        Admission admission = admission(withPermits(3), 1_000, SHORT);
+        Admission.Permit first = enter(admission, USER, 1);
+        Admission.Permit second = enter(admission, USER, 2);
+        assertThat(admission.permitsInUse()).isEqualTo(3);
         assertSlowDown(() -> enter(admission, USER, 1));
         first.close();
         first.close();
         second.close();
-        assertThat(admission.placesInUse()).isZero();
+        assertThat(admission.permitsInUse()).isZero();
         enter(admission, USER, 100);
-        assertThat(admission.placesInUse()).isEqualTo(3);
+        assertThat(admission.permitsInUse()).isEqualTo(3);
         assertThat(admission.waiting()).isZero();
     }
 
     @Test
-    void lastPlacesAreReservedForUsersWithFewPlaces() {
-        Admission admission = admission(withPlaces(8), 1_000, SHORT);
+    void lastPermitsAreReservedForUsersWithFewPermits() {
+        Admission admission = admission(withPermits(8), 1_000, SHORT);
         for (int i = 0; i < 7; i++) {
             enter(admission, USER, 1);
         }
         assertSlowDown(() -> enter(admission, USER, 1));
         enter(admission, OTHER, 1);
-        assertThat(admission.placesInUse()).isEqualTo(8);
+        assertThat(admission.permitsInUse()).isEqualTo(8);
     }
 
-    /** Otherwise a request that waits for a second place would block the first one for all others. */
+    /** Otherwise a request that waits for a second permit would block the first one for all others. */
     @Test
-    void requestThatNeedsTwoPlacesIsAdmittedToTheLastOne() {
-        Admission admission = admission(withPlaces(2), 1_000, SHORT);
-        Admission.Place first = enter(admission, USER, 1);
-        Admission.Place second = enter(admission, USER, 2);
+    void requestThatNeedsTwoPermitsIsAdmittedToTheLastOne() {
+        Admission admission = admission(withPermits(2), 1_000, SHORT);
+        Admission.Permit first = enter(admission, USER, 1);
+        Admission.Permit second = enter(admission, USER, 2);
         assertSlowDown(() -> enter(admission, USER, 1));
         first.close();
         assertSlowDown(() -> enter(admission, USER, 1));
         second.close();
-        assertThat(admission.placesInUse()).isZero();
+        assertThat(admission.permitsInUse()).isZero();
     }
 
     @Test
-    void aQueryWaitsForAllItsPlacesWithoutDelayingOthers() throws InterruptedException {
+    void aQueryWaitsForAllItsPermitsWithoutDelayingOthers() throws InterruptedException {
         Admission admission = forQueries(8, 1, LONG);
-        Admission.Place request = enter(admission, USER, 1);
-        Admission.Place other = enter(admission, OTHER, 1);
+        Admission.Permit request = enter(admission, USER, 1);
+        Admission.Permit other = enter(admission, OTHER, 1);
         Thread query = Thread.ofVirtual().start(() -> enterQuery(admission, USER, TENANT));
         while (query.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
         enter(admission, OTHER, 1).close();
-        assertThat(admission.placesInUse()).isEqualTo(2);
+        assertThat(admission.permitsInUse()).isEqualTo(2);
         other.close();
         assertThat(query.join(LONG)).isTrue();
-        assertThat(admission.placesInUse()).isEqualTo(7);
+        assertThat(admission.permitsInUse()).isEqualTo(7);
         request.close();
     }
 
@@ -167,8 +167,8 @@ class AdmissionTest {
     }
 
     @Test
-    void unverifiedRequestsTakeNoPlaceOfAnonymousOnes() {
-        Admission admission = admission(withPlaces(16), 1_000, SHORT);
+    void unverifiedRequestsTakeNoPermitOfAnonymousOnes() {
+        Admission admission = admission(withPermits(16), 1_000, SHORT);
         for (int i = 0; i < 4; i++) {
             admission.enter(UNVERIFIED, Demand.REQUEST_WITH_DATA, transfer());
         }
@@ -176,12 +176,12 @@ class AdmissionTest {
         for (int i = 0; i < 8; i++) {
             admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
         }
-        assertThat(admission.placesInUse()).isEqualTo(12);
+        assertThat(admission.permitsInUse()).isEqualTo(12);
     }
 
     @Test
     void unverifiedRequestsAtTheirLimitEndOnlyEachOther() {
-        Admission admission = admission(withPlaces(16), 1_000, SHORT);
+        Admission admission = admission(withPermits(16), 1_000, SHORT);
         List<Upload> visitors = Stream.generate(() -> new Upload(as(ANONYMOUS, admission)).receives(1, 10))
                 .limit(8)
                 .toList();
@@ -195,28 +195,28 @@ class AdmissionTest {
     }
 
     @Test
-    void aLargeResponseTakesFurtherPlacesUntilItsRequestEnds() {
-        Admission admission = admission(withPlaces(8), 1_000, SHORT);
-        try (Admission.Place place = enter(admission, USER, 1)) {
-            place.reserveForResponse(RESPONSE_BYTES_PER_PLACE);
-            assertThat(admission.placesInUse()).isEqualTo(1);
-            place.reserveForResponse(2L * RESPONSE_BYTES_PER_PLACE + 1);
-            assertThat(admission.placesInUse()).isEqualTo(3);
-            assertSlowDown(() -> place.reserveForResponse(8L * RESPONSE_BYTES_PER_PLACE));
+    void aLargeResponseTakesFurtherPermitsUntilItsRequestEnds() {
+        Admission admission = admission(withPermits(8), 1_000, SHORT);
+        try (Admission.Permit permit = enter(admission, USER, 1)) {
+            permit.reserveForResponse(RESPONSE_BYTES_PER_PERMIT);
+            assertThat(admission.permitsInUse()).isEqualTo(1);
+            permit.reserveForResponse(2L * RESPONSE_BYTES_PER_PERMIT + 1);
+            assertThat(admission.permitsInUse()).isEqualTo(3);
+            assertSlowDown(() -> permit.reserveForResponse(8L * RESPONSE_BYTES_PER_PERMIT));
         }
-        assertThat(admission.placesInUse()).isZero();
+        assertThat(admission.permitsInUse()).isZero();
     }
 
     @Test
     void largeResponsesWaitNeitherForEachOtherNorBehindNewRequests() throws InterruptedException {
-        Admission admission = admission(withPlaces(2), 1_000, LONG);
-        Admission.Place first = enter(admission, USER, 1);
-        Admission.Place second = enter(admission, USER, 1);
+        Admission admission = admission(withPermits(2), 1_000, LONG);
+        Admission.Permit first = enter(admission, USER, 1);
+        Admission.Permit second = enter(admission, USER, 1);
         Thread newRequest = waiting(admission, USER, () -> {});
-        Thread growing = Thread.ofVirtual().start(() -> first.reserveForResponse(RESPONSE_BYTES_PER_PLACE + 1));
+        Thread growing = Thread.ofVirtual().start(() -> first.reserveForResponse(RESPONSE_BYTES_PER_PERMIT + 1));
         await().until(() -> admission.waiting() == 2);
 
-        assertSlowDown(() -> second.reserveForResponse(RESPONSE_BYTES_PER_PLACE + 1));
+        assertSlowDown(() -> second.reserveForResponse(RESPONSE_BYTES_PER_PERMIT + 1));
         second.close();
 
         assertThat(growing.join(LONG)).isTrue();
@@ -227,7 +227,7 @@ class AdmissionTest {
 
     @Test
     void aCancelledCallStopsWaiting() throws InterruptedException {
-        Admission admission = admission(withPlaces(1), 1_000, Duration.ofDays(1));
+        Admission admission = admission(withPermits(1), 1_000, Duration.ofDays(1));
         enter(admission, USER, 1);
         Context.CancellableContext call = Context.ROOT.withCancellation();
         Thread thread = Thread.ofVirtual().start(call.wrap(() -> assertSlowDown(() -> enter(admission, USER, 1))));
@@ -240,17 +240,17 @@ class AdmissionTest {
     }
 
     @Test
-    void aQueryIsRefusedIfItsPlacesDoNotBecomeFree() {
+    void aQueryIsRefusedIfItsPermitsDoNotBecomeFree() {
         Admission admission = forQueries(8, 1, SHORT);
         enter(admission, USER, 1);
         enter(admission, OTHER, 1);
         assertSlowDown(() -> enterQuery(admission, USER, TENANT));
-        assertThat(admission.placesInUse()).isEqualTo(2);
+        assertThat(admission.permitsInUse()).isEqualTo(2);
     }
 
     @Test
     void onlyRequestsThatKeepDataCountForTheLimitOfWaitingUploads() {
-        Admission admission = admission(withPlaces(2), 1_000, LONG);
+        Admission admission = admission(withPermits(2), 1_000, LONG);
         enter(admission, USER, 2);
         List<Thread> waiters = List.of(
                 waiting(admission, USER, () -> {}),
@@ -264,23 +264,23 @@ class AdmissionTest {
     }
 
     @Test
-    void waitingRequestGetsThePlaceThatBecomesFree() throws InterruptedException {
-        Admission admission = admission(withPlaces(1), 1_000, LONG);
-        Admission.Place first = enter(admission, USER, 1);
+    void waitingRequestGetsThePermitThatBecomesFree() throws InterruptedException {
+        Admission admission = admission(withPermits(1), 1_000, LONG);
+        Admission.Permit first = enter(admission, USER, 1);
         assertThat(admission.waiting()).isZero();
         Thread waiting = waiting(admission, USER, () -> {});
-        assertThat(admission.placesInUse()).isEqualTo(admission.limit());
+        assertThat(admission.permitsInUse()).isEqualTo(admission.limit());
         first.close();
         assertThat(waiting.join(LONG)).isTrue();
-        assertThat(admission.placesInUse()).isEqualTo(1);
+        assertThat(admission.permitsInUse()).isEqualTo(1);
         assertThat(admission.waiting()).isZero();
     }
 
     @Test
-    void freePlaceGoesToTheUserWithTheFewestPlaces() throws InterruptedException {
-        Admission admission = admission(withPlaces(3), 1_000, LONG);
-        Admission.Place first = enter(admission, USER, 1);
-        Admission.Place second = enter(admission, USER, 1);
+    void freePermitGoesToTheUserWithTheFewestPermits() throws InterruptedException {
+        Admission admission = admission(withPermits(3), 1_000, LONG);
+        Admission.Permit first = enter(admission, USER, 1);
+        Admission.Permit second = enter(admission, USER, 1);
         enter(admission, USER, 1);
         Queue<UserId> admitted = new ConcurrentLinkedQueue<>();
         Thread same = waiting(admission, USER, () -> admitted.add(USER));
@@ -294,9 +294,9 @@ class AdmissionTest {
     }
 
     @Test
-    void amongUsersWithEquallyManyPlacesTheFirstToWaitIsServed() throws InterruptedException {
-        Admission admission = admission(withPlaces(1), 1_000, LONG);
-        Admission.Place only = enter(admission, USER, 1);
+    void amongUsersWithEquallyManyPermitsTheFirstToWaitIsServed() throws InterruptedException {
+        Admission admission = admission(withPermits(1), 1_000, LONG);
+        Admission.Permit only = enter(admission, USER, 1);
         List<UserId> users = Stream.generate(UserId::create).limit(8).toList();
         List<Thread> threads = new ArrayList<>();
         Queue<UserId> admitted = new ConcurrentLinkedQueue<>();
@@ -310,20 +310,20 @@ class AdmissionTest {
     }
 
     @Test
-    void anonymousRequestsLeaveHalfOfThePlaces() {
-        Admission admission = admission(withPlaces(4), 1_000, SHORT);
+    void anonymousRequestsLeaveHalfOfThePermits() {
+        Admission admission = admission(withPermits(4), 1_000, SHORT);
         admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
-        Admission.Place second = admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
+        Admission.Permit second = admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
         assertSlowDown(() -> admission.enter(ANONYMOUS, Demand.REQUEST, transfer()));
         enter(admission, USER, 2);
         second.close();
         admission.enter(ANONYMOUS, Demand.REQUEST, transfer());
-        assertThat(admission.placesInUse()).isEqualTo(4);
+        assertThat(admission.permitsInUse()).isEqualTo(4);
     }
 
     @Test
     void slowestAnonymousTransferIsEndedBeforeSignedOnes() {
-        Admission admission = admission(withPlaces(2), 1_000, SHORT);
+        Admission admission = admission(withPermits(2), 1_000, SHORT);
         Upload anonymous = new Upload(as(ANONYMOUS, admission)).receives(100, 10);
         Upload signed = upload(admission, USER).receives(10, 10);
         enter(admission, USER, 1);
@@ -335,8 +335,8 @@ class AdmissionTest {
     }
 
     @Test
-    void slowestSignedTransferIsEndedIfAllPlacesAreTaken() {
-        Admission admission = admission(withPlaces(4), 1_000, SHORT);
+    void slowestSignedTransferIsEndedIfAllPermitsAreTaken() {
+        Admission admission = admission(withPermits(4), 1_000, SHORT);
         Upload slow = upload(admission, USER).receives(1_000, 10);
         Upload slowest = upload(admission, USER).receives(10, 10);
         Upload mobile = upload(admission, OTHER).receives(500_000, 10);
@@ -355,7 +355,7 @@ class AdmissionTest {
     @Test
     void aSearchLooksAtALimitedNumberOfTransfersAndTheNextOneContinues() {
         int transfers = 3 * EvictionRule.MAX_SEARCHED;
-        var scheduler = new AdmissionScheduler(withPlaces(transfers), 1_000, 1, nanos::get);
+        var scheduler = new AdmissionScheduler(withPermits(transfers), 1_000, 1, nanos::get);
         List<Ticket> tickets = Stream.generate(
                         () -> scheduler.ledger().open(ClientIdentity.of(UserId.create()), Demand.REQUEST, transfer()))
                 .limit(transfers + 1)
@@ -373,9 +373,9 @@ class AdmissionTest {
     }
 
     @Test
-    void aGatewayThatReleasesNoPlaceForFiveSecondsHasAProblem() {
-        Admission admission = admission(withPlaces(1), 1_000, SHORT);
-        Admission.Place only = enter(admission, USER, 1);
+    void aGatewayThatReleasesNoPermitForFiveSecondsHasAProblem() {
+        Admission admission = admission(withPermits(1), 1_000, SHORT);
+        Admission.Permit only = enter(admission, USER, 1);
         assertSlowDown(() -> enter(admission, OTHER, 1));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
         assertThat(admission.problem()).isEmpty();
@@ -387,8 +387,8 @@ class AdmissionTest {
     }
 
     @Test
-    void noTransferIsEndedWhileThereAreFreePlaces() {
-        Admission admission = admission(withPlaces(3), 1_000, SHORT);
+    void noTransferIsEndedWhileThereAreFreePermits() {
+        Admission admission = admission(withPermits(3), 1_000, SHORT);
         Upload slow = upload(admission, USER).receives(1, 50);
         enter(admission, OTHER, 2);
         assertThat(slow.transfer.isEvicted()).isFalse();
@@ -396,7 +396,7 @@ class AdmissionTest {
 
     @Test
     void healthyTransfersAreNotEndedForOtherUsers() {
-        Admission admission = admission(withPlaces(4), 1_000, SHORT);
+        Admission admission = admission(withPermits(4), 1_000, SHORT);
         List<Upload> uploads = Stream.generate(() -> upload(admission, USER).receives(500_000, 10))
                 .limit(4)
                 .toList();
@@ -408,15 +408,15 @@ class AdmissionTest {
 
     @Test
     void aParkedTransferCostsWhatItHoldsAndIsNeverRefused() throws InterruptedException {
-        ClientMemory memory = withPlaces(1);
+        ClientMemory memory = withPermits(1);
         Admission admission = admission(memory, 1_000, SHORT);
         Upload paused = upload(admission, USER);
-        assertThat(paused.place.park(1_000)).isTrue();
+        assertThat(paused.permit.park(1_000)).isTrue();
         assertThat(memory.usedBytes()).isEqualTo(1_000);
         paused.receives(0, 600);
 
-        Admission.Place other = enter(admission, USER, 1);
-        Thread resuming = Thread.ofVirtual().start(paused.place::resume);
+        Admission.Permit other = enter(admission, USER, 1);
+        Thread resuming = Thread.ofVirtual().start(paused.permit::resume);
         assertThat(resuming.join(SHORT.multipliedBy(3))).isFalse();
         other.close();
         assertThat(resuming.join(LONG)).isTrue();
@@ -428,14 +428,14 @@ class AdmissionTest {
     }
 
     @Test
-    void aCrowdOfOneUserLeavesRoomAndPlaces() {
+    void aCrowdOfOneUserLeavesRoomAndPermits() {
         ClientMemory memory = new ClientMemory(120 << 20, 4, 20);
         Admission admission = admission(memory, 1_000, SHORT);
         List<Upload> crowd = fillRoom(admission);
 
         assertThat(crowd).hasSizeBetween(80, 100).noneMatch(upload -> upload.transfer.isEvicted());
         assertThat(admission.limit()).isEqualTo(4);
-        Admission.Place other = enter(admission, OTHER, 1);
+        Admission.Permit other = enter(admission, OTHER, 1);
         other.requireRoom();
         assertThat(other.park(1 << 20)).isTrue();
 
@@ -449,7 +449,7 @@ class AdmissionTest {
     void aPausedTransferIsEndedOnlyIfThereIsNoRoom() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Upload paused = upload(admission, USER);
-        assertThat(paused.place.park(1 << 20)).isTrue();
+        assertThat(paused.permit.park(1 << 20)).isTrue();
         paused.receives(0, 600);
 
         enter(admission, USER, 1).requireRoom();
@@ -461,9 +461,9 @@ class AdmissionTest {
 
     @Test
     void aStalledTransferMakesRoomForOneThatHasToBeParked() {
-        Admission admission = admission(withPlaces(4), 3, SHORT);
+        Admission admission = admission(withPermits(4), 3, SHORT);
         Upload stalled = new Upload(as(ANONYMOUS, admission), 1);
-        assertThat(stalled.receives(0, 600).place.park(0)).isTrue();
+        assertThat(stalled.receives(0, 600).permit.park(0)).isTrue();
 
         assertThat(parkAll(as(ANONYMOUS, admission)) + parkAll(as(ANONYMOUS, admission)))
                 .isOne();
@@ -474,7 +474,7 @@ class AdmissionTest {
     void aCrowdDoesNotEndThePausedTransfersOfOthers() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         List<Upload> paused = List.of(upload(admission, OTHER), new Upload(as(ANONYMOUS, admission)));
-        assertThat(paused).allMatch(upload -> upload.receives(0, 600).place.park(1 << 20));
+        assertThat(paused).allMatch(upload -> upload.receives(0, 600).permit.park(1 << 20));
 
         fillRoom(admission);
 
@@ -483,7 +483,7 @@ class AdmissionTest {
 
     @Test
     void aCrowdLeavesConnectionsToOtherUsers() {
-        Admission admission = admission(withPlaces(4), 3_000, SHORT);
+        Admission admission = admission(withPermits(4), 3_000, SHORT);
 
         assertThat(parkAll(as(ANONYMOUS, admission))).isBetween(750, 900);
         assertThat(parkAll(as(ClientIdentity.of(USER), admission))).isGreaterThan(100);
@@ -492,16 +492,16 @@ class AdmissionTest {
 
     @Test
     void aLargeGatewayDoesNotParkMoreUploadsThanDrivesAccept() {
-        Admission admission = admission(withPlaces(4), 600_000, SHORT);
+        Admission admission = admission(withPermits(4), 600_000, SHORT);
 
         assertThat(parkAll(as(ClientIdentity.of(USER), admission))).isBetween(3_000, 4_096);
     }
 
     /** Returns how many transfers without buffers can be parked. */
-    private int parkAll(Function<SlowTransferDetector, Admission.Place> admission) {
+    private int parkAll(Function<SlowTransferDetector, Admission.Permit> admission) {
         for (int parked = 0; ; parked++) {
             Upload upload = new Upload(admission, 1);
-            if (!upload.place.park(0)) {
+            if (!upload.permit.park(0)) {
                 upload.leave();
                 return parked;
             }
@@ -510,17 +510,17 @@ class AdmissionTest {
 
     @Test
     void aNewRequestDoesNotWaitBehindAllTransfersThatContinue() throws InterruptedException {
-        Admission admission = admission(withPlaces(1), 1_000, LONG);
+        Admission admission = admission(withPermits(1), 1_000, LONG);
         List<Thread> crowd = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            Admission.Place place = enter(admission, USER, 1);
-            assertThat(place.park(0)).isTrue();
+            Admission.Permit permit = enter(admission, USER, 1);
+            assertThat(permit.park(0)).isTrue();
             crowd.add(Thread.ofVirtual().unstarted(() -> {
-                place.resume();
-                place.close();
+                permit.resume();
+                permit.close();
             }));
         }
-        Admission.Place running = enter(admission, USER, 1);
+        Admission.Permit running = enter(admission, USER, 1);
         crowd.forEach(Thread::start);
         await().until(() -> admission.waiting() > 0
                 && crowd.stream().noneMatch(thread -> thread.getState() == Thread.State.RUNNABLE));
@@ -530,7 +530,7 @@ class AdmissionTest {
 
         running.close();
 
-        try (Admission.Place _ = request.join()) {
+        try (Admission.Permit _ = request.join()) {
             assertThat(admission.parked()).isEqualTo(19);
         }
         for (Thread thread : crowd) {
@@ -541,15 +541,15 @@ class AdmissionTest {
     @Test
     void aCrowdCostsOtherUsersTheirLargeBuffersOnlyIfTheyFormOneToo() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
-        Admission.Place inCrowd = fillRoom(admission).getFirst().place;
-        Admission.Place other = enter(admission, OTHER, 1);
+        Admission.Permit inCrowd = fillRoom(admission).getFirst().permit;
+        Admission.Permit other = enter(admission, OTHER, 1);
         assertThat(List.of(inCrowd.isCrowded(), inCrowd.isCrowdedByUploads())).containsOnly(true);
         assertThat(List.of(other.isCrowded(), other.isCrowdedByUploads())).containsOnly(false);
 
         List<Upload> manyUsers = new ArrayList<>();
         while (manyUsers.size() < 16) {
             manyUsers.add(upload(admission, UserId.create()));
-            assertThat(manyUsers.getLast().place.park(0)).isTrue();
+            assertThat(manyUsers.getLast().permit.park(0)).isTrue();
         }
         assertThat(other.isCrowded()).isTrue();
 
@@ -561,7 +561,7 @@ class AdmissionTest {
     void aBurstOfQueuedRequestsLeavesATransferItsRoom() {
         ClientMemory memory = new ClientMemory(120 << 20, 1, 1);
         Admission admission = admission(memory, 1_000, LONG);
-        Admission.Place transfer = enter(admission, USER, 1);
+        Admission.Permit transfer = enter(admission, USER, 1);
         ConnectionCost burst = new ConnectionCost(memory.roomBytes(), 1);
         memory.charge(burst.bytes());
         var queued = CompletableFuture.supplyAsync(
@@ -583,7 +583,7 @@ class AdmissionTest {
         List<Upload> crowd = fillRoom(admission, ClientIdentity.presignedBy(USER));
 
         for (int i = 0; i < 5; i++) {
-            Admission.Place own = enter(admission, USER, 1);
+            Admission.Permit own = enter(admission, USER, 1);
             own.requireRoom();
             assertThat(own.park(1 << 20)).isTrue();
         }
@@ -599,25 +599,25 @@ class AdmissionTest {
     void roomIsTakenFromTheAddressThatHoldsMostOnlyWhenItIsNeeded(ClientIdentity client) {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Upload bystander = new Upload(as(client.from("192.0.2.3"), admission));
-        assertThat(bystander.receives(0, 5).place.park(1 << 20)).isTrue();
+        assertThat(bystander.receives(0, 5).permit.park(1 << 20)).isTrue();
         List<Upload> crowd = fillRoom(admission, client.from("192.0.2.1"));
         assertThat(crowd).hasSizeGreaterThan(75);
 
         for (int i = 0; i < 25; i++) {
             Upload visitor = new Upload(as(client.from("192.0.2.2"), admission));
-            visitor.place.requireRoom();
+            visitor.permit.requireRoom();
             if (i < 3) {
                 assertThat(crowd).noneMatch(upload -> upload.transfer.isEvicted());
             }
             // An attempt that fails ends a transfer of the crowd, so that the next one finds room.
-            if (!visitor.place.park(1 << 20)) {
-                assertThat(visitor.place.park(1 << 20)).isTrue();
+            if (!visitor.permit.park(1 << 20)) {
+                assertThat(visitor.permit.park(1 << 20)).isTrue();
             }
         }
 
         assertThat(crowd).filteredOn(upload -> upload.transfer.isEvicted()).hasSizeBetween(1, 25);
         assertThat(bystander.transfer.isEvicted()).isFalse();
-        assertSlowDown(new Upload(as(client.from("192.0.2.1"), admission)).place::requireRoom);
+        assertSlowDown(new Upload(as(client.from("192.0.2.1"), admission)).permit::requireRoom);
     }
 
     @Test
@@ -635,12 +635,12 @@ class AdmissionTest {
     void theStalledTransfersOfTheAddressThatHoldsMostAreEndedFirst() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Upload paused = new Upload(as(ANONYMOUS.from("192.0.2.3"), admission));
-        assertThat(paused.place.park(1 << 20)).isTrue();
+        assertThat(paused.permit.park(1 << 20)).isTrue();
         List<Upload> crowd = fillRoom(admission, ANONYMOUS.from("192.0.2.1"));
         paused.receives(0, 600);
         crowd.getFirst().receives(0, 60);
 
-        new Upload(as(ANONYMOUS.from("192.0.2.2"), admission)).place.requireRoom();
+        new Upload(as(ANONYMOUS.from("192.0.2.2"), admission)).permit.requireRoom();
 
         assertThat(crowd.getFirst().transfer.isEvicted()).isTrue();
         assertThat(paused.transfer.isEvicted()).isFalse();
@@ -648,7 +648,7 @@ class AdmissionTest {
 
     @Test
     void addressesTakeTurnsAndTheLongestQueueMakesWay() {
-        var scheduler = new AdmissionScheduler(withPlaces(4), 1_000, 1, nanos::get);
+        var scheduler = new AdmissionScheduler(withPermits(4), 1_000, 1, nanos::get);
         Function<String, Ticket> request = address -> {
             Ticket ticket = scheduler.ledger().open(ANONYMOUS.from(address), Demand.REQUEST_WITH_DATA, transfer());
             scheduler.request(ticket, Demand.Holding.REQUEST_DATA);
@@ -690,8 +690,8 @@ class AdmissionTest {
         assertSlowDown(() -> {
             while (true) {
                 crowd.add(new Upload(as(clients.apply(crowd.size()), admission)).receives(100_000, 10));
-                crowd.getLast().place.requireRoom();
-                assertThat(crowd.getLast().place.park(1 << 20)).isTrue();
+                crowd.getLast().permit.requireRoom();
+                assertThat(crowd.getLast().permit.park(1 << 20)).isTrue();
             }
         });
         crowd.getLast().leave();
@@ -758,7 +758,7 @@ class AdmissionTest {
 
     @Test
     void waitingTransferThatReportsProgressIsNotSlow() {
-        Admission admission = admission(withPlaces(1), 1_000, SHORT);
+        Admission admission = admission(withPermits(1), 1_000, SHORT);
         Upload upload = upload(admission, USER);
         upload.transfer.startWait();
         for (int second = 0; second < 20; second++) {
@@ -787,9 +787,9 @@ class AdmissionTest {
     @Test
     void aTenantCanRunTheOnlyQuery() {
         var admission = forQueries(100, 1, SHORT);
-        var place = enterQuery(admission, USER, TENANT);
+        var permit = enterQuery(admission, USER, TENANT);
         assertSlowDown(() -> enterQuery(admission, OTHER, OTHER_TENANT));
-        place.close();
+        permit.close();
         enterQuery(admission, OTHER, OTHER_TENANT);
     }
 
@@ -816,7 +816,7 @@ class AdmissionTest {
     }
 
     @Test
-    void anUserWithAQueryLeavesTheReservedPlacesToOthers() {
+    void anUserWithAQueryLeavesTheReservedPermitsToOthers() {
         var admission = forQueries(8, 1, SHORT);
         enter(admission, USER, 1);
         enterQuery(admission, USER, TENANT);
@@ -828,16 +828,16 @@ class AdmissionTest {
         return new Admission(memory, maxConnections, timeout, MinRate.NONE, nanos::get);
     }
 
-    private Admission.Place enterQuery(Admission admission, UserId user, TenantId tenant) {
+    private Admission.Permit enterQuery(Admission admission, UserId user, TenantId tenant) {
         return admission.enter(ClientIdentity.of(user), new Demand(6, Demand.Holding.NOTHING, tenant), transfer());
     }
 
-    private static Function<SlowTransferDetector, Admission.Place> as(ClientIdentity client, Admission admission) {
+    private static Function<SlowTransferDetector, Admission.Permit> as(ClientIdentity client, Admission admission) {
         return transfer -> admission.enter(client, Demand.REQUEST, transfer);
     }
 
-    private Admission forQueries(int places, int queries, Duration timeout) {
-        return new Admission(withPlaces(places), 1_000, timeout, MinRate.NONE, nanos::get, queries);
+    private Admission forQueries(int permits, int queries, Duration timeout) {
+        return new Admission(withPermits(permits), 1_000, timeout, MinRate.NONE, nanos::get, queries);
     }
 
     private SlowTransferDetector transfer() {

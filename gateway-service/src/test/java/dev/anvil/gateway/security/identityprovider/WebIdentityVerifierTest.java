@@ -291,7 +291,7 @@ class WebIdentityVerifierTest {
         assertThat(issuer.keyRequests).hasValue(1);
     }
 
-    /** Each waiting request occupies a place that others need. */
+    /** Each waiting request occupies a permit that others need. */
     @Test
     void fewRequestsWaitForAProviderThatDoesNotAnswer() throws Exception {
         CountDownLatch answer = new CountDownLatch(1);

@@ -53,7 +53,7 @@ public enum KnownMetric {
     S3_REQUESTS_ACTIVE(GATEWAY, GAUGE, "S3 requests and gRPC transfers in progress"),
     S3_REQUESTS_WAITING(GATEWAY, GAUGE, """
             Requests that are queued because the gateway is at its limit. They wait for up to ten seconds"""),
-    S3_REQUESTS_PARKED(GATEWAY, GAUGE, "Uploads and downloads that wait for their slow clients without a place"),
+    S3_REQUESTS_PARKED(GATEWAY, GAUGE, "Uploads and downloads that wait for their slow clients without a permit"),
     S3_REQUESTS_LIMIT(GATEWAY, GAUGE, "The maximum number of concurrent requests (`ANVIL_MAX_REQUESTS`)"),
     S3_RECEIVED_BYTES_TOTAL(GATEWAY, COUNTER, "Request bodies that were read to the end", "operation"),
     S3_SENT_BYTES_TOTAL(GATEWAY, COUNTER, "Response bodies", "operation"),

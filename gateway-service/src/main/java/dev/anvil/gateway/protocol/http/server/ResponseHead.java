@@ -1,7 +1,5 @@
 package dev.anvil.gateway.protocol.http.server;
 
-import dev.anvil.gateway.protocol.s3.S3Response.Header;
-
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.s3.http.HttpDates;
 import java.time.Instant;

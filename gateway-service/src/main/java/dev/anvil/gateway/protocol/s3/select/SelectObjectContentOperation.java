@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
  * Serves SelectObjectContent.
  *
  * <p>Queries need much CPU and, depending on the object, as much memory as many other requests. The number of
- * concurrent queries is therefore limited, and each takes several places of the {@link Admission}.
+ * concurrent queries is therefore limited, and each takes several permits of the {@link Admission}.
  */
 @Component
 final class SelectObjectContentOperation implements S3OperationProvider {
