@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 
 /**
- * Sends wrong first bytes, damaged HTTP/2 frames and floods of cheap frames to the shared port of S3 and gRPC and to
+ * Sends wrong first bytes, damaged HTTP/2 frames and floods of cheap frames to both ports of the gateway and to
  * the ports of the services.
  */
 final class Http2Frames implements Attack {
@@ -43,7 +43,7 @@ final class Http2Frames implements Attack {
 
     private URI port(SplittableRandom random) {
         return random.nextBoolean()
-                ? target.api()
+                ? target.s3Port(random.nextInt(2))
                 : target.services().get(random.nextInt(target.services().size()));
     }
 

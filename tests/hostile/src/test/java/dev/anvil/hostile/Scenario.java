@@ -52,6 +52,7 @@ enum Scenario {
             "port ANVIL_CONSOLE_PORT",
             "port *_MANAGEMENT_PORT",
             "http HealthCheckHandler"),
+    CONNECTION_FLOOD(ANONYMOUS, "processors for new connections", (target, _) -> new ConnectionFlood(target)),
     HALF_REQUEST_HEADS(
             ANONYMOUS,
             "incomplete request heads",
@@ -65,7 +66,7 @@ enum Scenario {
             ANONYMOUS,
             "connections whose clients do not confirm that they are closed",
             (target, _) -> new HeldConnections(
-                    List.of(target.api()), 12 * Many.CONNECTIONS, _ -> Http2Frames.PREFACE_AND_SETTINGS, "")),
+                    target.s3Ports(), 12 * Many.CONNECTIONS, _ -> Http2Frames.PREFACE_AND_SETTINGS, "")),
     PIPELINED_REQUESTS(
             ANONYMOUS,
             "processors and connections for requests that are sent ahead, and whose responses are not read",

@@ -83,7 +83,7 @@ final class UnfinishedStreams implements Attack {
         try {
             while (!deadline.hasPassed()) {
                 while (clients.size() < CONNECTIONS) {
-                    clients.add(new Client(new RawConnection(target.api()).send(heads)));
+                    clients.add(new Client(new RawConnection(target.s3Port(clients.size())).send(heads)));
                 }
                 for (Client client : List.copyOf(clients)) {
                     try {

@@ -33,7 +33,7 @@ final class UnreadStreams implements Attack {
                     out.write(Http2Frames.PREFACE);
                     ByteBuffer settings = ByteBuffer.allocate(6).putShort((short) INITIAL_WINDOW_SIZE);
                     Http2Frames.frame(out, Http2Frames.SETTINGS, 0, 0, settings.array());
-                    held.add(new RawConnection(target.api()).send(out.toByteArray()));
+                    held.add(new RawConnection(target.s3Port(held.size())).send(out.toByteArray()));
                 }
                 byte[] requests = requests(firstStream);
                 firstStream += 2 * STREAMS;
