@@ -53,6 +53,8 @@ logging:
     io.grpc.netty.NettyServerHandler: error
     # A stack trace for each connection that ends with a malformed frame, which any client can send.
     io.grpc.netty.NettyServerTransport.connections: warn
+    # A line for each connection that is closed while its client does not read.
+    io.netty.handler.ssl.SslHandler: error
     # The clients of brokers log their settings and each attempt to connect. The gateway reports an outage in one line.
     org.apache.kafka: "off"
     com.rabbitmq: "off"

@@ -89,6 +89,8 @@ public final class InstanceLogFile {
         context.getLogger("org.springframework.web.servlet.PageNotFound").setLevel(Level.ERROR);
         // As in gateway.yml.
         context.getLogger("io.grpc.netty.NettyServerTransport.connections").setLevel(Level.WARN);
+        context.getLogger("io.grpc.netty.NettyServerHandler").setLevel(Level.ERROR);
+        context.getLogger("io.netty.handler.ssl.SslHandler").setLevel(Level.ERROR);
         // As in console.yml.
         context.getLogger("org.apache.catalina.loader.WebappClassLoaderBase").setLevel(Level.ERROR);
     }

@@ -169,8 +169,9 @@ final class MemoryLedger {
                 && connections.mayPark(ticket, tolerance);
     }
 
+    /** Most of the headroom remains in any case, because new requests of all clients are refused without it. */
     boolean isFree(long bytes) {
-        return bytes <= memory.freeBytes();
+        return bytes <= memory.freeBytes() - memory.headroomBytes() * 2 / 3;
     }
 
     /** @param sign 1 when the transfer is parked, and -1 when it continues or ends */

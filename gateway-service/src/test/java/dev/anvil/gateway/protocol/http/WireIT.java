@@ -644,6 +644,7 @@ class WireIT {
                 "0\r\n" + "a:\r\n".repeat(10_000),
                 "0\r\na: " + "b".repeat(20_000) + "\r\n",
                 "0\r\na b\r\n",
+                "1\r\naXX",
                 "no size\r\n");
     }
 

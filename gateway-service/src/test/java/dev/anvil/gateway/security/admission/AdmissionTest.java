@@ -465,9 +465,10 @@ class AdmissionTest {
         Upload stalled = new Upload(as(ANONYMOUS, admission), 1);
         assertThat(stalled.receives(0, 600).permit.park(0)).isTrue();
 
-        assertThat(parkAll(as(ANONYMOUS, admission)) + parkAll(as(ANONYMOUS, admission)))
-                .isOne();
+        var _ = parkAll(as(ANONYMOUS, admission));
+
         assertThat(stalled.transfer.isEvicted()).isTrue();
+        assertThat(parkAll(as(ANONYMOUS, admission))).isOne();
     }
 
     @Test

@@ -60,6 +60,13 @@ public final class BoundedConnectionSet<C> {
         return oldest;
     }
 
+    /** Returns whether another address has more connections than this one would have with a further connection. */
+    public synchronized boolean hasBusierAddressThan(@Nullable SocketAddress client) {
+        SequencedSet<C> own = connections.get(networkOf(client));
+        int withFurther = own == null ? 1 : own.size() + 1;
+        return connections.values().stream().anyMatch(others -> others.size() > withFurther);
+    }
+
     public synchronized void remove(C connection) {
         String address = addresses.remove(connection);
         if (address != null) {

@@ -32,6 +32,8 @@ final class BodyQueue {
 
     private volatile int limit = SMALL_BYTES;
     private volatile int bytes;
+    private long capacityBytes;
+    private volatile long reservedBytes;
     private boolean ended;
     /** Each failed call gets an exception of its own, because an exception cannot suppress itself. */
     private @Nullable Supplier<IOException> failure;
@@ -39,6 +41,20 @@ final class BodyQueue {
     BodyQueue(ClientMemory memory, boolean ended) {
         this.memory = memory;
         this.ended = ended;
+    }
+
+    /** Charges at least this much from now on, for a client that cannot be kept from sending it. */
+    void reserve(long reserved) {
+        lock.lock();
+        try {
+            setMemory(capacityBytes, failure == null ? reserved : 0);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean isReserved() {
+        return reservedBytes > 0;
     }
 
     void setLimit(int newLimit) {
@@ -72,7 +88,7 @@ final class BodyQueue {
         for (int copied = 0; copied < length; ) {
             if (pieces.isEmpty() || !pieces.getLast().isWritable()) {
                 int capacity = Math.clamp(length - copied, last ? 1 : SMALL_BYTES, MAX_PIECE_BYTES);
-                memory.charge(capacity);
+                setMemory(capacityBytes + capacity, reservedBytes);
                 pieces.add(ClientBuffers.HEAP.heapBuffer(capacity));
             }
             int count = Math.min(length - copied, pieces.getLast().writableBytes());
@@ -135,6 +151,7 @@ final class BodyQueue {
             while (!pieces.isEmpty()) {
                 releaseFirst();
             }
+            setMemory(0, 0);
             bytes = 0;
             changed.signal();
         } finally {
@@ -144,7 +161,13 @@ final class BodyQueue {
 
     private void releaseFirst() {
         ByteBuf piece = pieces.removeFirst();
-        memory.release(piece.capacity());
+        setMemory(capacityBytes - piece.capacity(), reservedBytes);
         piece.release();
+    }
+
+    private void setMemory(long capacity, long reserved) {
+        memory.charge(Math.max(capacity, reserved) - Math.max(capacityBytes, reservedBytes));
+        capacityBytes = capacity;
+        reservedBytes = reserved;
     }
 }

@@ -20,8 +20,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Limits the connections of both ports together, and charges them to the {@link ClientMemory}. Connections of HTTP/2
- * and of other nodes leave when they are recognized.
+ * Limits the connections of both ports together, and charges them to the {@link ClientMemory}. Connections of other
+ * nodes leave when they are recognized. Those with HTTP/2 have a limit of their own, and count here only as unfinished
+ * connections, while they leave frames unread.
  *
  * <p>A connection that serves a request is never closed here, because the admission decides about requests. All others
  * have a deadline, and make room for others:
@@ -99,8 +100,18 @@ final class ClientConnections {
             if (!left) {
                 set(State.SERVING, 0);
                 left = true;
-                memory.release(settings.connectionBytes());
-                remove(this);
+                if (!withHttp2.remove(this)) {
+                    memory.release(settings.connectionBytes());
+                    remove(this);
+                }
+            }
+        }
+
+        void switchToHttp2() {
+            if (!left) {
+                leave();
+                left = false;
+                withHttp2.add(this);
             }
         }
 
@@ -127,6 +138,7 @@ final class ClientConnections {
     private final ClientMemory memory;
     private final LongSupplier clock;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> withHttp2 = ConcurrentHashMap.newKeySet();
     private final BoundedConnectionSet<Connection> unfinished = new BoundedConnectionSet<>(Integer.MAX_VALUE);
     private final Deque<Candidate> nextToClose = new ArrayDeque<>();
     private long unfinishedBytes;
@@ -168,10 +180,6 @@ final class ClientConnections {
         }
     }
 
-    int size() {
-        return connections.size();
-    }
-
     /** The rest of the memory is for reading requests, so that connections without a key cannot get them refused. */
     boolean isMemoryShort() {
         return memory.freeBytes() < memory.headroomBytes() / 2;
@@ -195,7 +203,7 @@ final class ClientConnections {
                 || !connections.contains(candidate.connection()));
         if (nextToClose.isEmpty()) {
             searchedNanos = clock.getAsLong();
-            candidates(searchedNanos)
+            candidates(connections, searchedNanos)
                     .filter(candidate ->
                             candidate.state() == State.IDLE || candidate.ageNanos() > FIRST_REQUEST.toNanos())
                     .sorted(Comparator.comparing((Candidate candidate) -> candidate.state() != State.IDLE)
@@ -210,8 +218,8 @@ final class ClientConnections {
         return oldest != null;
     }
 
-    private Stream<Candidate> candidates(long now) {
-        return connections.stream()
+    private static Stream<Candidate> candidates(Set<Connection> all, long now) {
+        return all.stream()
                 .filter(connection -> !connection.displaced && connection.state != State.SERVING)
                 .map(connection -> connection.at(now));
     }
@@ -240,7 +248,9 @@ final class ClientConnections {
     void closeExpired() {
         List<Candidate> stalled = new ArrayList<>();
         long stalledBytes = 0;
-        for (Candidate candidate : candidates(clock.getAsLong()).toList()) {
+        long now = clock.getAsLong();
+        for (Candidate candidate : Stream.concat(candidates(connections, now), candidates(withHttp2, now))
+                .toList()) {
             Duration timeout = candidate.state() == State.IDLE ? IDLE_TIMEOUT : settings.timeout();
             if (candidate.ageNanos() > (stopping ? STALLED_AFTER : timeout).toNanos()) {
                 candidate.connection().displace();
@@ -268,7 +278,7 @@ final class ClientConnections {
     /** Closes the connections without a request, and waits for the others. Those that are left then are closed too. */
     void drain(Duration grace) throws InterruptedException {
         stopping = true;
-        candidates(clock.getAsLong())
+        candidates(connections, clock.getAsLong())
                 .filter(candidate -> candidate.state() != State.UNFINISHED)
                 .forEach(candidate -> candidate.connection().displace());
         try {

@@ -1,7 +1,12 @@
 package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.runtime.tls.PublicTlsBundleName;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -87,8 +92,51 @@ final class ClientTls {
     }
 
     static final class Handler extends SslHandler {
+        /** The buffer of a record, which has its full size however short the record is. */
+        static final int RECORD_BYTES = 20 << 10;
+
+        private static final int MAX_UNSENT_REPLIES = 8;
+
+        private boolean sendsData;
+        private int unsentReplies;
+
         private Handler(SSLEngine engine, Executor handshakes) {
             super(engine, handshakes);
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) throws Exception {
+            context.pipeline().addBefore(context.name(), "tls-replies", new ReplyLimiter());
+            super.handlerAdded(context);
+        }
+
+        @Override
+        public void flush(ChannelHandlerContext context) throws Exception {
+            boolean nested = sendsData;
+            sendsData = true;
+            try {
+                super.flush(context);
+            } finally {
+                sendsData = nested;
+            }
+        }
+
+        /** TLS answers each KeyUpdate by itself, and a client could send them without ever reading the answers. */
+        private final class ReplyLimiter extends ChannelOutboundHandlerAdapter {
+            @Override
+            public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+                if (sendsData || !handshakeFuture().isSuccess() || !(message instanceof ByteBuf record)) {
+                    var _ = context.write(message, promise);
+                    return;
+                }
+                ByteBuf exact = Unpooled.copiedBuffer(record);
+                record.release();
+                unsentReplies++;
+                context.write(exact, promise.unvoid()).addListener(_ -> unsentReplies--);
+                if (unsentReplies > MAX_UNSENT_REPLIES) {
+                    var _ = context.close();
+                }
+            }
         }
 
         /** Returns the size of the buffer with an incomplete record, or 0. */

@@ -77,10 +77,10 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
 
     record WholeResponse(ResponseHead head, List<byte[]> body) {}
 
+    final HttpServer server;
     final BodyQueue body;
     final Loan loan = new Loan();
 
-    private final HttpServer server;
     private final EventLoop loop;
     private final Peer peer;
     private final RequestHead request;
@@ -118,8 +118,8 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     }
 
     /** Returns what the request keeps while it waits. */
-    public ConnectionCost cost() {
-        return new ConnectionCost(THREAD_BYTES + headBytes, 1);
+    public final ConnectionCost cost() {
+        return new ConnectionCost(THREAD_BYTES + headBytes + windowBytes(), 1);
     }
 
     /**
@@ -144,8 +144,12 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
 
     /** A thread is charged only now, since it has no stack while a burst of requests waits for the processors. */
     private void run(ClientMemory memory) {
-        boolean fits = memory.freeBytes() >= THREAD_BYTES;
+        long window = windowBytes();
+        boolean fits = memory.freeBytes() >= THREAD_BYTES + window;
         memory.charge(THREAD_BYTES);
+        if (window > 0) {
+            body.reserve(window);
+        }
         try {
             if (fits) {
                 server.handler().handle(this);
@@ -410,6 +414,9 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
 
     /** Returns the memory that can wait for the client beside the loan. Any thread may call it. */
     public abstract int unsentBytes();
+
+    /** Returns how much of the body the client may send before the request reads it. Any thread may call it. */
+    abstract long windowBytes();
 
     /** Returns how much can be on its way to the client. Runs on the thread of the request. */
     abstract long socketBytes();

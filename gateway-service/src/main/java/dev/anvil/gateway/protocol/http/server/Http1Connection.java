@@ -48,9 +48,6 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     /** An incomplete record keeps the buffer into which it was read. */
     private static final int TLS_READ_BYTES = 32 << 10;
 
-    /** More than the largest response that is written as a whole. TLS answers some messages of a client by itself. */
-    private static final int MAX_UNSENT_BYTES = 512 << 10;
-
     /** Linux doubles it, and by default allows no more. */
     static final int LIMITED_SOCKET_BYTES = 208 << 10;
 
@@ -246,11 +243,10 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
 
     private void updateAccount() {
         long unsent = unsentBytes();
-        if (!channel.isActive() || unsent > MAX_UNSENT_BYTES) {
-            ClientConnections.closeNow(channel);
-            return;
+        long held = unsent + input.capacity() + decoder.partialHeadBytes();
+        if (tls != null) {
+            held += tls.heldBytes() + (unsent > 0 ? ClientTls.Handler.RECORD_BYTES : 0);
         }
-        long held = unsent + input.capacity() + (tls == null ? 0 : tls.heldBytes()) + decoder.partialHeadBytes();
         if (exchange != null) {
             account.set(ClientConnections.State.SERVING, held);
         } else if (held > 0 || sending || closing || decoder.isInBody()) {
@@ -273,7 +269,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
         closing = true;
         if (!lingering) {
             lingering = true;
-            ChannelFuture sent = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+            ChannelFuture sent = tls == null ? channel.pipeline().newSucceededFuture() : tls.closeOutbound();
             sent.addListener(_ -> channel.shutdownOutput());
             Future<?> timer = channel.eventLoop()
                     .schedule(() -> ClientConnections.closeNow(channel), LINGER.toNanos(), TimeUnit.NANOSECONDS);
@@ -301,7 +297,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     void completed(@Nullable ByteBuf response, boolean keepAlive) {
         exchange = null;
         closing |= !keepAlive;
-        ChannelFuture sent = response == null ? channel.newSucceededFuture() : channel.writeAndFlush(response);
+        ChannelFuture sent =
+                response == null ? channel.pipeline().newSucceededFuture() : channel.writeAndFlush(response);
         sending = !sent.isDone();
         if (sending) {
             sent.addListener(_ -> {
@@ -339,6 +336,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
 
     /** Completes when the socket is writable. */
     ChannelFuture whenWritable() {
-        return channel.pipeline().firstContext().writeAndFlush(SocketWrite.whenWritable());
+        // The write must bypass TLS. Only a closed connection has no handlers.
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        return (first == null ? channel : first).writeAndFlush(SocketWrite.whenWritable());
     }
 }

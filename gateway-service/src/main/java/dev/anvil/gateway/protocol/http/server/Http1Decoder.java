@@ -155,10 +155,12 @@ final class Http1Decoder {
         for (int consumed = 1; inBody && consumed > 0 && input.isReadable(); ) {
             consumed = parser.step(context, input);
             extraBytes += consumed;
-            if (!messages.isEmpty()) {
-                pass((HttpContent) messages.removeFirst(), sink);
-            } else if (extraBytes + input.readableBytes() > MAX_EXTRA_BYTES && consumed == 0) {
+            if (consumed == 0 && extraBytes + input.readableBytes() > MAX_EXTRA_BYTES) {
                 throw new MalformedBodyException();
+            }
+            // The content of a chunk can come together with the failure of its end.
+            while (!messages.isEmpty()) {
+                pass((HttpContent) messages.removeFirst(), sink);
             }
         }
     }

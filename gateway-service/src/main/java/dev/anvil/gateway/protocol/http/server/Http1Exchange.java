@@ -53,6 +53,12 @@ final class Http1Exchange extends Exchange {
         return isLimited() ? LIMITED_SLICE_BYTES : SLICE_BYTES;
     }
 
+    /** The rest of a body waits in the socket. */
+    @Override
+    long windowBytes() {
+        return 0;
+    }
+
     @Override
     long socketBytes() {
         return isLimited() ? 2L * Http1Connection.LIMITED_SOCKET_BYTES : Admission.MAX_SOCKET_BYTES;
@@ -204,7 +210,7 @@ final class Http1Exchange extends Exchange {
         for (S3Response.Header header : head.headers()) {
             appendField(text, header.name(), header.value());
         }
-        appendField(text, "Date", ResponseHead.date());
+        appendField(text, "Date", server.date());
         boolean hasEnd = isChunked(head) || head.length() != S3Response.UNKNOWN_LENGTH || !hasBody(head);
         if (isChunked(head)) {
             appendField(text, "Transfer-Encoding", "chunked");

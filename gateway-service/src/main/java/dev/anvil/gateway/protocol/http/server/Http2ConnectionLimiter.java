@@ -1,5 +1,6 @@
 package dev.anvil.gateway.protocol.http.server;
 
+import dev.anvil.runtime.port.BoundedConnectionSet;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
@@ -13,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the connections with HTTP/2 on all ports. If there are too many, a new one replaces the one that has been idle
- * for the longest time.
+ * for the longest time. If all are busy, it replaces the oldest one of an address that has more.
  *
  * <p>Also limits the S3 requests that wait for a processor, because a few connections can start more requests than
  * thousands with HTTP/1.1. A request that runs is limited by the admission like any other.
@@ -26,6 +27,7 @@ final class Http2ConnectionLimiter {
     private static final int BUSY_FACTOR = 2;
 
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final BoundedConnectionSet<Connection> byAddress = new BoundedConnectionSet<>(Integer.MAX_VALUE);
     private final int limit;
     private final long maxStartingBytes;
     private final AtomicLong startingBytes = new AtomicLong();
@@ -90,12 +92,27 @@ final class Http2ConnectionLimiter {
     synchronized Connection add(Channel channel) {
         Connection added = new Connection(channel);
         if (connections.size() >= limit && !displaceIdle() && connections.size() >= BUSY_FACTOR * limit) {
-            UnverifiedConnectionLimiter.closeAtOnce(channel);
-            return added;
+            if (!byAddress.hasBusierAddressThan(channel.remoteAddress())) {
+                UnverifiedConnectionLimiter.closeAtOnce(channel);
+                return added;
+            }
+            byAddress.removeFromBusiestAddress().ifPresent(this::close);
         }
         connections.add(added);
-        channel.closeFuture().addListener(_ -> connections.remove(added));
+        var _ = byAddress.add(added, channel.remoteAddress());
+        channel.closeFuture().addListener(_ -> remove(added));
         return added;
+    }
+
+    private void remove(Connection connection) {
+        connections.remove(connection);
+        byAddress.remove(connection);
+    }
+
+    /** Removes the connection at once, so that the next one displaces another. */
+    private void close(Connection connection) {
+        remove(connection);
+        UnverifiedConnectionLimiter.closeAtOnce(connection.channel);
     }
 
     /** Returns whether there was an idle connection. */
@@ -104,11 +121,7 @@ final class Http2ConnectionLimiter {
         Optional<Connection> oldest = connections.stream()
                 .filter(connection -> connection.idleSinceNanos != BUSY)
                 .max(Comparator.comparingLong(connection -> now - connection.idleSinceNanos));
-        oldest.ifPresent(connection -> {
-            // At once, so that the next connection displaces another one.
-            connections.remove(connection);
-            UnverifiedConnectionLimiter.closeAtOnce(connection.channel);
-        });
+        oldest.ifPresent(this::close);
         return oldest.isPresent();
     }
 }

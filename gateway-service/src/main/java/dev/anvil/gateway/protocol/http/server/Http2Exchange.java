@@ -2,7 +2,6 @@ package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.admission.Admission;
-import dev.anvil.gateway.security.admission.ConnectionCost;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -47,13 +46,12 @@ final class Http2Exchange extends Exchange {
         this.client = client;
     }
 
-    /** The client may send a whole window at any time. */
     @Override
-    public ConnectionCost cost() {
+    long windowBytes() {
         long length = request().length() == RequestHead.UNKNOWN_LENGTH
                 ? Long.MAX_VALUE
                 : request().length();
-        return new ConnectionCost(super.cost().bytes() + Math.min(length, Http2FrameRouter.WINDOW_BYTES), 1);
+        return Math.min(length, Http2FrameRouter.WINDOW_BYTES);
     }
 
     /** Unsent frames have an account of their own. */
@@ -199,14 +197,14 @@ final class Http2Exchange extends Exchange {
         loan.fail(ClientDisconnectedException::new);
     }
 
-    private static Http2Headers encode(ResponseHead head) {
+    private Http2Headers encode(ResponseHead head) {
         Http2Headers fields = new DefaultHttp2Headers(false).status(Integer.toString(head.status()));
         for (S3Response.Header header : head.headers()) {
             fields.add(
                     HeaderEncoding.toWire(header.name()).toLowerCase(Locale.ROOT),
                     HeaderEncoding.toWire(header.value()).trim());
         }
-        fields.add(HttpHeaderNames.DATE, ResponseHead.date());
+        fields.add(HttpHeaderNames.DATE, server.date());
         if (head.length() != S3Response.UNKNOWN_LENGTH && !head.isWithoutContent()) {
             fields.addLong(HttpHeaderNames.CONTENT_LENGTH, head.length());
         }

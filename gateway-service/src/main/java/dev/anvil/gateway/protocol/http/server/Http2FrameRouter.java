@@ -322,7 +322,8 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         int bytes = data.readableBytes() + padding;
         switch (useOf(stream)) {
             case Http2Exchange exchange -> {
-                if (server.connections().isMemoryShort()) {
+                // The window of a request that runs has been charged already.
+                if (!exchange.body.isReserved() && server.connections().isMemoryShort()) {
                     throw Http2Exception.streamError(id, Http2Error.ENHANCE_YOUR_CALM, "the memory is full");
                 }
                 exchange.received(data, last);

@@ -15,14 +15,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the head of an HTTP/2 request to the form of HTTP/1.1. Path and headers are kept unchanged, because they are signed.
- * Netty's converter adds headers, and requires an iterator that gRPC's headers lack.
+ * Converts the head of an HTTP/2 request to the form of HTTP/1.1. Path and headers are kept unchanged, because they are
+ * signed. Netty's converter adds headers, and requires an iterator that gRPC's headers lack.
  */
 final class Http2RequestHeadConverter {
-    /**
-     * Headers that refer to a connection. HTTP/2 forbids them, and they could change where a request expects the end of its
-     * body.
-     */
+    /** Headers that refer to a connection. HTTP/2 forbids them, and they could contradict the end of the stream. */
     private static final List<AsciiString> CONNECTION_HEADERS = List.of(
             HttpHeaderNames.CONNECTION,
             HttpHeaderNames.TRANSFER_ENCODING,

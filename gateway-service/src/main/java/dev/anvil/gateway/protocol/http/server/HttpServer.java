@@ -1,9 +1,12 @@
 package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.gateway.security.admission.ClientMemory;
+import dev.anvil.s3.http.HttpDates;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /** What the connections of all ports have in common: the handler of requests, TLS, and one set of limits. */
@@ -14,6 +17,8 @@ final class HttpServer {
     /** The part of the memory for requests over HTTP/2 that wait for a processor. */
     private static final int STARTING_DIVISOR = 8;
 
+    private record Date(long second, String text) {}
+
     private final RequestHandler handler;
     private final ClientConnectionSettings settings;
     private final ClientMemory memory;
@@ -21,13 +26,17 @@ final class HttpServer {
     private final ClientConnections connections;
     private final Http2ConnectionLimiter http2Connections;
     private final SlowResponseAborter http2Responses;
+    private final InstantSource clock;
+    private volatile Date date = new Date(0, "");
 
     HttpServer(
             RequestHandler handler,
             ClientConnectionSettings settings,
             ClientMemory memory,
             ClientTls tls,
-            Http2Memory http2) {
+            Http2Memory http2,
+            InstantSource clock) {
+        this.clock = clock;
         this.handler = handler;
         this.settings = settings;
         this.memory = memory;
@@ -57,6 +66,17 @@ final class HttpServer {
                 .flowController(new UnsentDataFlowController(http2, http2Responses, maxBlocked, System::nanoTime));
         Http2FrameRouter.install(this, http2, Exchange.Peer.of(channel, tls.isEnabled()), connection, calls);
         return connection;
+    }
+
+    /** Returns the value of the header {@code Date}, which is formatted only once a second. */
+    String date() {
+        long second = clock.millis() / 1_000;
+        Date current = date;
+        if (current.second() != second) {
+            current = new Date(second, HttpDates.format(Instant.ofEpochSecond(second)));
+            date = current;
+        }
+        return current.text();
     }
 
     RequestHandler handler() {

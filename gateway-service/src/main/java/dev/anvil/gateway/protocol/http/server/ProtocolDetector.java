@@ -86,7 +86,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         ClientTls.Handler tls = context.pipeline().get(ClientTls.Handler.class);
-        long held = received.capacity() + (tls == null ? 0 : tls.heldBytes());
+        long held = (long) received.capacity() + (tls == null ? 0 : tls.heldBytes());
         if (held == 0 && (!encrypted || HandshakeSizeLimiter.isEstablished(context.channel()))) {
             Objects.requireNonNull(connection).set(ClientConnections.State.NEW, 0);
         } else {
@@ -121,18 +121,15 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         detected = true;
         boolean permitted = encrypted || !tls.isEnabled() || (sharedPort && tls.allowsPlaintext(context.channel()));
         if (permitted && received.getInt(received.readerIndex()) == HTTP2_PREFIX) {
-            leaveClientConnections();
+            Objects.requireNonNull(buffers).useDefaults();
+            Objects.requireNonNull(connection).switchToHttp2();
+            context.pipeline().addBefore(context.name(), "unsent-frames", new UnsentFrames(connection));
             startHttp2(context, http2Handlers.apply(context.channel()));
         } else if (server.connections().isStopping()) {
             ClientConnections.closeNow(context.channel());
         } else {
             startHttp1(context, permitted);
         }
-    }
-
-    private void leaveClientConnections() {
-        Objects.requireNonNull(connection).leave();
-        Objects.requireNonNull(buffers).useDefaults();
     }
 
     /** From now on this handler receives decrypted data. */
@@ -162,7 +159,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         Objects.requireNonNull(buffers).useDefaults();
         NodeConnectionAcceptor otherNodes = nodes.orElseThrow();
         return otherNodes.newHandler(context.alloc(), context.channel(), () -> {
-            leaveClientConnections();
+            Objects.requireNonNull(connection).leave();
             otherNodes.handOver(context.channel(), takeReceived());
         });
     }

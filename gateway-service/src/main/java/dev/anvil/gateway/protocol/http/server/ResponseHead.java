@@ -1,8 +1,6 @@
 package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.s3.http.HttpDates;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,22 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ResponseHead(
         int status, List<S3Response.Header> headers, long length, S3Response.@Nullable Header trailer, boolean last) {
-    private record Date(long second, String text) {}
-
-    private static volatile Date date = new Date(0, "");
-
     /** A response with these statuses has neither a body nor a length. */
     boolean isWithoutContent() {
         return status == 204 || status == 304;
-    }
-
-    static String date() {
-        long second = System.currentTimeMillis() / 1_000;
-        Date current = date;
-        if (current.second() != second) {
-            current = new Date(second, HttpDates.format(Instant.ofEpochSecond(second)));
-            date = current;
-        }
-        return current.text();
     }
 }

@@ -11,6 +11,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,9 +59,10 @@ class ServerConfiguration {
             ClientMemory memory,
             SslBundles bundles,
             ObjectProvider<LocalPlaintext> localPlaintext,
-            Http2Memory http2) {
+            Http2Memory http2,
+            InstantSource clock) {
         ClientTls tls = ClientTls.of(bundles, localPlaintext.getIfAvailable() != null);
-        return new HttpServer(handler, settings, memory, tls, http2);
+        return new HttpServer(handler, settings, memory, tls, http2, clock);
     }
 
     @Bean

@@ -2,18 +2,21 @@ package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
+import dev.anvil.runtime.port.BoundedConnectionSet;
 import io.netty.channel.EventLoop;
-import java.util.Comparator;
+import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The response data of HTTP/2 that waits for its clients. If a client reads too slowly, its response is
- * aborted. If all responses together have too much data, the slowest ones are aborted.
+ * aborted. If all responses together have too much data, the address with the most loses those that have waited
+ * longest.
  */
 final class SlowResponseAborter {
     /** The memory of a stream or connection besides its data. */
@@ -24,6 +27,9 @@ final class SlowResponseAborter {
     private final MinRate minRate;
     private final long maxBytes;
     private final Set<Response> waiting = ConcurrentHashMap.newKeySet();
+    /** Contains the waiting responses that have not been aborted. */
+    private final BoundedConnectionSet<Response> byAddress = new BoundedConnectionSet<>(Integer.MAX_VALUE);
+
     private final AtomicLong totalBytes = new AtomicLong();
     private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
@@ -35,10 +41,12 @@ final class SlowResponseAborter {
     /** The unsent data of one stream. Used by one event loop. */
     final class Response {
         private final EventLoop loop;
+        private final @Nullable SocketAddress client;
         private final SlowTransferDetector transfer;
         private final AtomicLong bytes = new AtomicLong();
 
-        private Response(EventLoop loop, Runnable abort) {
+        private Response(EventLoop loop, @Nullable SocketAddress client, Runnable abort) {
+            this.client = client;
             this.loop = loop;
             this.transfer = new SlowTransferDetector(minRate, _ -> loop.execute(abort), System::nanoTime);
         }
@@ -47,13 +55,15 @@ final class SlowResponseAborter {
             if (count == 0) {
                 return;
             }
+            long added = count;
             if (bytes.getAndAdd(count) == 0) {
                 transfer.startWait();
                 waiting.add(this);
-                totalBytes.addAndGet(OVERHEAD_BYTES);
+                var _ = byAddress.add(this, client);
+                added += OVERHEAD_BYTES;
                 scheduleCheck(loop);
             }
-            abortSlowest(Math.min(count, totalBytes.addAndGet(count) - maxBytes));
+            abortOldest(Math.min(added, totalBytes.addAndGet(added) - maxBytes));
         }
 
         void sent(int count) {
@@ -64,6 +74,7 @@ final class SlowResponseAborter {
             if (bytes.addAndGet(-count) == 0) {
                 transfer.endWait(count);
                 waiting.remove(this);
+                byAddress.remove(this);
                 totalBytes.addAndGet(-OVERHEAD_BYTES);
             } else {
                 transfer.addBytes(count);
@@ -72,17 +83,15 @@ final class SlowResponseAborter {
     }
 
     /** Frees this many bytes. One response is not sufficient, because it may be much smaller than the new one. */
-    private void abortSlowest(long bytes) {
+    private void abortOldest(long bytes) {
         long missing = bytes;
         while (missing > 0) {
-            Optional<Response> slowest = waiting.stream()
-                    .filter(response -> !response.transfer.isEvicted())
-                    .min(Comparator.comparing(response -> response.transfer, SlowTransferDetector.SLOWEST_FIRST));
-            if (slowest.isEmpty()) {
+            Optional<Response> oldest = byAddress.removeFromBusiestAddress();
+            if (oldest.isEmpty()) {
                 return;
             }
-            missing -= slowest.get().bytes.get() + OVERHEAD_BYTES;
-            slowest.get().transfer.evict();
+            missing -= oldest.get().bytes.get() + OVERHEAD_BYTES;
+            oldest.get().transfer.evict();
         }
     }
 
@@ -91,8 +100,8 @@ final class SlowResponseAborter {
     }
 
     /** @param abort aborts the response; executed by the event loop */
-    Response newResponse(EventLoop loop, Runnable abort) {
-        return new Response(loop, abort);
+    Response newResponse(EventLoop loop, @Nullable SocketAddress client, Runnable abort) {
+        return new Response(loop, client, abort);
     }
 
     /** One timer for all responses, on the event loop of one of them. */

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.protocol.http.server;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -46,7 +47,8 @@ final class UnsentDataFlowController extends DefaultHttp2RemoteFlowController {
     public void addFlowControlled(Http2Stream stream, FlowControlled frame) {
         SlowResponseAborter.Response unsent = stream.getProperty(responseKey);
         if (unsent == null) {
-            unsent = responses.newResponse(channelHandlerContext().channel().eventLoop(), () -> abort(stream));
+            Channel channel = channelHandlerContext().channel();
+            unsent = responses.newResponse(channel.eventLoop(), channel.remoteAddress(), () -> abort(stream));
             stream.setProperty(responseKey, unsent);
         }
         unsent.queued(frame.size());

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.protocol.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,8 +22,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -231,6 +235,57 @@ class ExchangeTest {
             for (Http2Client stranger : strangers) {
                 stranger.close();
             }
+        }
+    }
+
+    @Test
+    void unreadAnswersToPingsAreCharged() throws Exception {
+        Semaphore arrived = new Semaphore(0);
+        try (TestServer server = server((exchange, _) -> {
+                    TestServer.answer(exchange, 204, "");
+                    arrived.release();
+                });
+                Http2Client client = new Http2Client(connect(server), 0)) {
+            // Without the charge, Netty's own limit closes the connection after 10,000 answers.
+            for (int stream = 1; server.memory.usedBytes() < 1 << 20; stream += 2) {
+                client.ping(1_000);
+                client.request(stream, "GET", "/a", true);
+                assertThat(arrived.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+            }
+        }
+    }
+
+    @Test
+    void connectionThatLeavesKeyUpdatesUnreadIsClosed() throws Exception {
+        try (TestServer server = new TestServer(folder, 1_000, (_, _) -> {});
+                SSLSocket client = (SSLSocket) trust.getSocketFactory().createSocket()) {
+            client.setEnabledProtocols(new String[] {"TLSv1.3"});
+            client.setReceiveBufferSize(2_048);
+            client.connect(new InetSocketAddress("localhost", server.port()));
+            // After the first one, each handshake is a key update. The buffer of a socket takes at most 4 MiB.
+            assertThatIOException().isThrownBy(() -> {
+                for (int i = 0; i < 500_000; i++) {
+                    client.startHandshake();
+                }
+            });
+        }
+    }
+
+    @Test
+    void windowOfAnUploadIsChargedBeforeItIsUsed() throws Exception {
+        CountDownLatch running = new CountDownLatch(1);
+        CountDownLatch finish = new CountDownLatch(1);
+        try (TestServer server = server((exchange, _) -> {
+                    running.countDown();
+                    finish.await();
+                    TestServer.answer(exchange, 200, "");
+                });
+                Http2Client client = new Http2Client(connect(server), 0)) {
+            client.request(1, "PUT", "/a", false);
+            running.await();
+            long used = server.memory.usedBytes();
+            finish.countDown();
+            assertThat(used).isGreaterThan(Http2FrameRouter.WINDOW_BYTES);
         }
     }
 

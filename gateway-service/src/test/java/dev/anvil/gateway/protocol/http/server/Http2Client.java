@@ -19,6 +19,7 @@ final class Http2Client implements AutoCloseable {
     static final int HEADERS = 1;
     static final int RST_STREAM = 3;
     private static final int SETTINGS = 4;
+    private static final int PING = 6;
     private static final int WINDOW_UPDATE = 8;
     private static final int INITIAL_WINDOW_SIZE = 4;
     private static final int END_STREAM = 1;
@@ -63,6 +64,14 @@ final class Http2Client implements AutoCloseable {
 
     void credit(int stream, int bytes) throws IOException {
         send(WINDOW_UPDATE, 0, stream, ByteBuffer.allocate(4).putInt(bytes).array());
+    }
+
+    void ping(int count) throws IOException {
+        ByteBuffer frames = ByteBuffer.allocate(17 * count);
+        while (frames.hasRemaining()) {
+            frames.putInt(8 << 8 | PING).put((byte) 0).putInt(0).putLong(0);
+        }
+        socket.getOutputStream().write(frames.array());
     }
 
     void cancel(int stream) throws IOException {

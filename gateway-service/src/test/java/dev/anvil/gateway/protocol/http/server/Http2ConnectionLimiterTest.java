@@ -6,6 +6,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +65,24 @@ class Http2ConnectionLimiterTest {
         channels.forEach(channel -> limiter.add(channel).markBusy());
         channels.forEach(EmbeddedChannel::runPendingTasks);
         assertThat(channels).filteredOn(EmbeddedChannel::isOpen).isEqualTo(channels.subList(0, 2 * CONNECTIONS));
+    }
+
+    @Test
+    void busyConnectionsOfOneAddressMakeWayForAnother() {
+        List<EmbeddedChannel> flood =
+                Stream.generate(EmbeddedChannel::new).limit(2 * CONNECTIONS).toList();
+        flood.forEach(channel -> limiter.add(channel).markBusy());
+        EmbeddedChannel honest = new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+            }
+        };
+        var _ = limiter.add(honest);
+        honest.runPendingTasks();
+        flood.forEach(EmbeddedChannel::runPendingTasks);
+        assertThat(honest.isOpen()).isTrue();
+        assertThat(flood).filteredOn(EmbeddedChannel::isOpen).isEqualTo(flood.subList(1, flood.size()));
     }
 
     /** Like gRPC's handler, which waits for the client's answer to a ping. */

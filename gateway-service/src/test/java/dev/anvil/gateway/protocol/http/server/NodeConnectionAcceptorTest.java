@@ -23,6 +23,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -83,7 +84,8 @@ class NodeConnectionAcceptorTest {
                 new ClientConnectionSettings(Duration.ofMinutes(1), 8, 0, 8, MinRate.NONE),
                 new ClientMemory(64 << 20, 1, 1),
                 ClientTls.of(new DefaultSslBundleRegistry(), false),
-                Http2Memory.open(new MemoryBudget(512 << 20, 512 << 20)));
+                Http2Memory.open(new MemoryBudget(512 << 20, 512 << 20)),
+                InstantSource.system());
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel client) {

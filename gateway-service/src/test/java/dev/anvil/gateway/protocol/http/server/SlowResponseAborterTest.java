@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.security.admission.MinRate;
 import io.netty.channel.DefaultEventLoop;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -25,11 +27,11 @@ class SlowResponseAborterTest {
     }
 
     private SlowResponseAborter.Response response(SlowResponseAborter responses, String name) {
-        return responses.newResponse(loop, () -> ended.add(name));
+        return responses.newResponse(loop, null, () -> ended.add(name));
     }
 
     @Test
-    void slowestResponseIsAbortedIfAllHaveTooMuchData() throws InterruptedException {
+    void oldestResponseIsAbortedIfAllHaveTooMuchData() throws InterruptedException {
         SlowResponseAborter responses = new SlowResponseAborter(new MinRate(1, Duration.ofMinutes(1)), 4 * MEBIBYTE);
         SlowResponseAborter.Response unread = response(responses, "unread");
         unread.queued(MEBIBYTE);
@@ -43,6 +45,21 @@ class SlowResponseAborterTest {
         // Nothing is left, so the next one has all the memory.
         response(responses, "next").queued(3 * MEBIBYTE);
         assertThat(ended).isEmpty();
+    }
+
+    @Test
+    void floodOfTinyResponsesDisplacesOnlyThoseOfItsAddress() {
+        SlowResponseAborter responses = new SlowResponseAborter(new MinRate(1, Duration.ofMinutes(1)), MEBIBYTE);
+        responses
+                .newResponse(
+                        loop, new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), () -> ended.add("honest"))
+                .queued(1);
+        for (int i = 0; i < 100_000; i++) {
+            response(responses, "flood").queued(1);
+        }
+
+        await().until(() -> ended.size() > 100_000 - 64);
+        assertThat(ended.contains("honest")).isFalse();
     }
 
     @Test

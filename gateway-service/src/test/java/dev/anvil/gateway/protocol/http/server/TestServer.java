@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,8 @@ final class TestServer implements AutoCloseable {
                 new ClientConnectionSettings(silence, maxConnections, 1, 64, new MinRate(1, silence)),
                 memory,
                 ClientTls.of(bundles, false),
-                Http2Memory.open(new MemoryBudget(512 << 20, 512 << 20)));
+                Http2Memory.open(new MemoryBudget(512 << 20, 512 << 20)),
+                InstantSource.system());
         listener = new S3Listener(server, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), loops);
         listener.start();
     }
