@@ -46,6 +46,9 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     /** The thread and the objects of a request. {@code CrowdsIT} compares it with the heap. */
     static final long THREAD_BYTES = 48 << 10;
 
+    /** The objects of a request whose thread has not begun, or has ended. */
+    private static final int OBJECT_BYTES = 8 << 10;
+
     /** The size of the copies that wait for a limited client. */
     static final int LIMITED_SLICE_BYTES = 16 << 10;
 
@@ -122,21 +125,17 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         return new ConnectionCost(THREAD_BYTES + headBytes + windowBytes(), 1);
     }
 
-    /**
-     * Starts the thread of the request, or refuses it if the memory is full.
-     *
-     * @param started is called when the request no longer waits for a processor
-     */
-    final void start(Runnable started) {
+    /** Starts the thread of the request, or refuses it if the memory is full. */
+    final void start() {
         ClientMemory memory = server.memory();
         if (memory.freeBytes() < headBytes) {
-            started.run();
             refuse(new S3ErrorException(S3ErrorCode.SLOW_DOWN));
             return;
         }
         memory.charge(headBytes);
+        countWaiting(headBytes + OBJECT_BYTES);
         THREADS.newThread(() -> {
-                    started.run();
+                    countWaiting(-headBytes - OBJECT_BYTES);
                     run(memory);
                 })
                 .start();
@@ -171,7 +170,16 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
 
     private void finish() {
         body.fail(ClientDisconnectedException::new);
-        onLoop(whole != null || ended ? () -> complete(whole) : this::reset);
+        long bytes = headBytes + OBJECT_BYTES + (whole == null ? 0 : sentBytes);
+        countWaiting(bytes);
+        onLoop(() -> {
+            countWaiting(-bytes);
+            if (whole != null || ended) {
+                complete(whole);
+            } else {
+                reset();
+            }
+        });
     }
 
     /** Passes bytes of the body to the request. The reader wakes up when the event loop has read its sockets. */
@@ -414,6 +422,9 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
 
     /** Returns the memory that can wait for the client beside the loan. Any thread may call it. */
     public abstract int unsentBytes();
+
+    /** Counts the memory of an exchange while it waits for a processor or its event loop. Any thread may call it. */
+    abstract void countWaiting(long bytes);
 
     /** Returns how much of the body the client may send before the request reads it. Any thread may call it. */
     abstract long windowBytes();

@@ -207,7 +207,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
                 Http1Exchange next = new Http1Exchange(server, this, channel.eventLoop(), peer, head);
                 exchange = next;
                 readBody();
-                next.start(() -> {});
+                next.start();
             }
         } catch (S3ErrorException e) {
             closing = true;

@@ -53,6 +53,11 @@ final class Http1Exchange extends Exchange {
         return isLimited() ? LIMITED_SLICE_BYTES : SLICE_BYTES;
     }
 
+    @Override
+    void countWaiting(long bytes) {
+        // A connection has one request, so the limit of connections bounds them.
+    }
+
     /** The rest of a body waits in the socket. */
     @Override
     long windowBytes() {

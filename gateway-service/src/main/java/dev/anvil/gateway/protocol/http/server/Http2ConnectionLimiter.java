@@ -29,18 +29,18 @@ final class Http2ConnectionLimiter {
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final BoundedConnectionSet<Connection> byAddress = new BoundedConnectionSet<>(Integer.MAX_VALUE);
     private final int limit;
-    private final long maxStartingBytes;
-    private final AtomicLong startingBytes = new AtomicLong();
+    private final long maxWaitingBytes;
+    private final AtomicLong waitingBytes = new AtomicLong();
 
-    Http2ConnectionLimiter(int limit, long maxStartingBytes) {
+    Http2ConnectionLimiter(int limit, long maxWaitingBytes) {
         this.limit = limit;
-        this.maxStartingBytes = maxStartingBytes;
+        this.maxWaitingBytes = maxWaitingBytes;
     }
 
     final class Connection {
         private final Channel channel;
         private volatile long idleSinceNanos = System.nanoTime() | 1;
-        private final AtomicLong ownStartingBytes = new AtomicLong();
+        private final AtomicLong ownWaitingBytes = new AtomicLong();
 
         private Connection(Channel channel) {
             this.channel = channel;
@@ -51,13 +51,13 @@ final class Http2ConnectionLimiter {
          * Busy connections therefore get equal shares over time, and leave one for a new connection.
          */
         boolean mayStartRequest() {
-            return ownStartingBytes.get() < maxStartingBytes - startingBytes.get();
+            return ownWaitingBytes.get() < maxWaitingBytes - waitingBytes.get();
         }
 
-        /** @param bytes the memory of a request that begins to wait for a processor; negative when it runs */
-        void countStarting(long bytes) {
-            ownStartingBytes.addAndGet(bytes);
-            startingBytes.addAndGet(bytes);
+        /** @param bytes the memory of a request that begins to wait for a processor; negative when its turn has come */
+        void countWaiting(long bytes) {
+            ownWaitingBytes.addAndGet(bytes);
+            waitingBytes.addAndGet(bytes);
         }
 
         /** Closes the connection after it has been idle for this long, or for up to a fifth longer. */

@@ -47,6 +47,11 @@ final class Http2Exchange extends Exchange {
     }
 
     @Override
+    void countWaiting(long bytes) {
+        client.router().connection().countWaiting(bytes);
+    }
+
+    @Override
     long windowBytes() {
         long length = request().length() == RequestHead.UNKNOWN_LENGTH
                 ? Long.MAX_VALUE

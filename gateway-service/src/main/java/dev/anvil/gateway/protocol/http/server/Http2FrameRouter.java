@@ -55,9 +55,6 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     /** The streams of a connection whose response is complete, and whose body is still being discarded. */
     private static final int MAX_LINGERING_STREAMS = 16;
 
-    /** The objects of a request whose thread has not begun. */
-    private static final int STARTING_BYTES = 8 << 10;
-
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
 
     record GrpcLimits(GrpcCallSizeLimits sizes, Http2Memory memory) {}
@@ -220,6 +217,10 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         }
     }
 
+    Http2ConnectionLimiter.Connection connection() {
+        return connection;
+    }
+
     private Http2ClientStream client(ChannelHandlerContext context, Http2Stream stream) {
         return new Http2ClientStream(this, http2, context, stream);
     }
@@ -268,9 +269,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         try {
             int bytes = sizeOf(headers) + request.get().uri().length();
             RequestHead head = RequestHead.of(request.get(), "HTTP/2.0", bytes);
-            long waitingBytes = STARTING_BYTES + RequestHead.memoryOf(bytes, headers.size());
-            connection.countStarting(waitingBytes);
-            newExchange(client, head, last).start(() -> connection.countStarting(-waitingBytes));
+            newExchange(client, head, last).start();
         } catch (S3ErrorException e) {
             newExchange(client, RequestHead.unreadable(request.get().method()), last)
                     .refuse(e);

@@ -15,7 +15,7 @@ final class HttpServer {
     private static final int HTTP2_CONNECTION_BYTES = 16 << 10;
 
     /** The part of the memory for requests over HTTP/2 that wait for a processor. */
-    private static final int STARTING_DIVISOR = 8;
+    private static final int WAITING_DIVISOR = 8;
 
     private record Date(long second, String text) {}
 
@@ -44,7 +44,7 @@ final class HttpServer {
         this.connections = new ClientConnections(settings, memory, System::nanoTime);
         this.http2Connections = new Http2ConnectionLimiter(
                 Math.min(settings.maxHttp2Connections(), http2.connections().maxItems(HTTP2_CONNECTION_BYTES)),
-                memory.totalBytes() / STARTING_DIVISOR);
+                memory.totalBytes() / WAITING_DIVISOR);
         this.http2Responses = new SlowResponseAborter(
                 settings.minRate(), http2.unreadResponses().maxBytes());
         http2.connections().countOutside(() -> (long) http2Connections.size() * HTTP2_CONNECTION_BYTES);

@@ -98,14 +98,14 @@ class Http2ConnectionLimiterTest {
         /** Starts requests until one would be refused. */
         void startAll() {
             while (connection.mayStartRequest()) {
-                connection.countStarting(1);
+                connection.countWaiting(1);
                 requests.add(1L);
             }
         }
 
         void endOne() {
             if (!requests.isEmpty()) {
-                connection.countStarting(-requests.remove());
+                connection.countWaiting(-requests.remove());
             }
         }
     }
