@@ -84,10 +84,10 @@ final class EntryPoints {
         }
     }
 
-    /** Returns the types of the servlet's fields that turn a request into a response. */
+    /** Returns the types of the handler's fields that turn a request into a response. */
     private static Stream<Class<?>> protocols() {
         return Arrays.stream(
-                        load("dev.anvil.gateway.protocol.http.GatewayServlet").getDeclaredFields())
+                        load("dev.anvil.gateway.protocol.http.GatewayHandler").getDeclaredFields())
                 .<Class<?>>map(Field::getType)
                 .filter(type -> Arrays.stream(type.getDeclaredMethods())
                         .anyMatch(method -> method.getReturnType() == S3Response.class));
