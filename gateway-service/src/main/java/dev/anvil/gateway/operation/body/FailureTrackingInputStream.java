@@ -40,6 +40,6 @@ public final class FailureTrackingInputStream extends BulkFilterInputStream {
     /** Does not close the client's connection, which is reused. */
     @Override
     public void close() {
-        // The servlet container owns the underlying stream.
+        // The server owns the underlying stream.
     }
 }

@@ -60,6 +60,6 @@ final class ForwardedRequestBody extends AbstractHttpEntity {
 
     @Override
     public void close() {
-        // The servlet container closes the client's stream.
+        // The server closes the client's stream.
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The structure of S3: a fixed set of operations, parsed requests, and responses that do not depend on the servlet API.
+ * The structure of S3: a fixed set of operations, parsed requests, and responses that do not depend on the server.
  * A class serves each family of operations, such as ObjectTagging in {@code s3.object}. An operation without a handler
  * results in 501 NotImplemented.
  */

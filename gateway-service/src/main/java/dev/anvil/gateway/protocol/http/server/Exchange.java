@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A short one is given to {@link #respond} as a whole. The event loop sends it after the thread has ended, so
  *       the request never waits for its client.
  *   <li>A long one starts with {@link #begin}. Its buffers are lent to the event loop ({@link Loan}), many at a time,
- *       because each change of thread costs as much as sending 100 KiB.
+ *       because each loan costs a change of thread.
  * </ul>
  *
  * <p>The subclasses contain what differs between HTTP/1.1 and HTTP/2. Their methods run on the event loop, unless they
