@@ -8,6 +8,7 @@ import dev.anvil.testkit.RunsIn;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,12 +105,13 @@ class ApplicationsIT {
 
     private static void run(String name, Path script, Map<String, String> blocks, List<String> expectedRefusals)
             throws Exception {
+        URI endpoint = instance.endpointOf(name);
         Path home = Files.createTempDirectory(folder, name + "-");
         Files.setPosixFilePermissions(home, Files.getPosixFilePermissions(folder));
         for (Map.Entry<String, String> block : blocks.entrySet()) {
             Path file = home.resolve(block.getKey());
             Files.createDirectories(file.getParent());
-            Files.writeString(file, instance.fillIn(block.getValue()));
+            Files.writeString(file, instance.fillIn(block.getValue(), endpoint));
         }
         ProcessBuilder builder = new ProcessBuilder(
                         Program.MODULE.resolve("harness/run").toString(), script.toString())
@@ -119,6 +121,7 @@ class ApplicationsIT {
         builder.environment().putAll(instance.variables());
         builder.environment()
                 .putAll(Map.of(
+                        "ANVIL_S3_ENDPOINT", endpoint.toString(),
                         "HOME", home.toString(),
                         "JAVA_HOME", System.getProperty("java.home"),
                         "PACKAGES", packagesOf(name).toString()));

@@ -4,6 +4,7 @@ import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.Tool;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,7 +20,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 
-/** {@code anvil up} with its default settings on free ports, and nginx in front of it for HTTPS. */
+/** {@code anvil up} with its default settings on free ports, and nginx in front of both ports for HTTPS. */
 record ProxiedInstance(Instance instance, ChildProcess proxy, Map<String, String> variables) implements AutoCloseable {
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(10);
 
@@ -39,7 +40,8 @@ record ProxiedInstance(Instance instance, ChildProcess proxy, Map<String, String
                         Program.MODULE.resolve("harness/proxy").toString(),
                         files.toString(),
                         Integer.toString(httpsPort),
-                        instance.s3Endpoint().getAuthority()));
+                        instance.s3Endpoint().getAuthority(),
+                        instance.apiEndpoint().getAuthority()));
         try {
             proxy.await("nginx is ready", () -> Files.exists(files.resolve("nginx.pid")));
         } catch (AssertionError e) {
@@ -49,8 +51,7 @@ record ProxiedInstance(Instance instance, ChildProcess proxy, Map<String, String
 
         // The addresses and keys, as environment variables for scripts.
         Map<String, String> variables = new HashMap<>();
-        for (String name :
-                List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "ANVIL_S3_ENDPOINT", "ANVIL_MANAGEMENT")) {
+        for (String name : List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "ANVIL_MANAGEMENT")) {
             variables.put(name, instance.value(name));
         }
         variables.put("ANVIL", System.getProperty("anvil.command", Checkout.anvil()));
@@ -60,10 +61,16 @@ record ProxiedInstance(Instance instance, ChildProcess proxy, Map<String, String
         return new ProxiedInstance(instance, proxy, Map.copyOf(variables));
     }
 
+    /** Returns the S3 port or the shared port. Of two consecutive seeds, a program gets each port once. */
+    URI endpointOf(String program) {
+        boolean shared = Math.floorMod(Seed.value() + program.hashCode(), 2) == 0;
+        return shared ? instance.apiEndpoint() : instance.s3Endpoint();
+    }
+
     /** Replaces the addresses and placeholders that the pages use. */
-    String fillIn(String block) {
-        return block.replace("127.0.0.1:9000", instance.s3Endpoint().getAuthority())
-                .replace("localhost:9000", "localhost:" + instance.s3Endpoint().getPort())
+    String fillIn(String block, URI endpoint) {
+        return block.replace("127.0.0.1:9000", endpoint.getAuthority())
+                .replace("localhost:9000", "localhost:" + endpoint.getPort())
                 .replace(
                         "s3.example.com", URI.create(variable("HTTPS_ENDPOINT")).getAuthority())
                 .replace("/path/to/ca.pem", variable("CA_FILE"))

@@ -12,6 +12,7 @@ import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.status.EnumWords;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.ProxyKind;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Suite;
 import dev.anvil.testkit.Tool;

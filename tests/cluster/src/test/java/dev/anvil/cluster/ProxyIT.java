@@ -14,6 +14,7 @@ import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.ProxyKind;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
 import io.grpc.ManagedChannel;

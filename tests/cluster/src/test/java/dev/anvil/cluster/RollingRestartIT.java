@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.ProxyKind;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;

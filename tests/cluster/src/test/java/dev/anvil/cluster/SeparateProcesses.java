@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.ProxyKind;
 import dev.anvil.testkit.Suite;
 import dev.anvil.testkit.Tool;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;

@@ -16,6 +16,7 @@ import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.RunningProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -41,7 +43,13 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
  *
  * @param wellBehaved the credentials of the well-behaved client, which is another user than the attackers use
  */
-record AttackedSuite(Instance process, Transport transport, Target target, SigV4 wellBehaved, SlowServer slowServer) {
+record AttackedSuite(
+        Instance process,
+        Transport transport,
+        Optional<RunningProxy> proxy,
+        Target target,
+        SigV4 wellBehaved,
+        SlowServer slowServer) {
     private static final int LARGE = 24 << 20;
 
     /** For a request with its retries. */
@@ -60,20 +68,25 @@ record AttackedSuite(Instance process, Transport transport, Target target, SigV4
                 "--console",
                 "127.0.0.1:" + FreePorts.one());
         boolean started = false;
+        Optional<RunningProxy> proxy = Optional.empty();
         try {
-            AttackedSuite suite = prepare(process, transport, s3Port, slowServer);
+            proxy = transport.proxy().map(kind -> SuiteCertificate.startProxy(kind, data, process));
+            AttackedSuite suite = prepare(process, transport, proxy, s3Port, slowServer);
             started = true;
             return suite;
         } finally {
             if (!started) {
+                proxy.ifPresent(RunningProxy::close);
                 process.close();
                 slowServer.close();
             }
         }
     }
 
-    private static AttackedSuite prepare(Instance process, Transport transport, URI s3Port, SlowServer slowServer)
+    private static AttackedSuite prepare(
+            Instance process, Transport transport, Optional<RunningProxy> proxy, URI ownS3Port, SlowServer slowServer)
             throws IOException {
+        URI s3Port = proxy.map(RunningProxy::endpoint).orElse(ownS3Port);
         String[] gossip = process.value("ANVIL_CLUSTER").split("/", -1);
         SigV4 credentials = new SigV4(
                 s3Port,
@@ -82,7 +95,7 @@ record AttackedSuite(Instance process, Transport transport, Target target, SigV4
                 process.value("AWS_DEFAULT_REGION"));
         Target target = new Target(
                 s3Port,
-                transport.uri(process.apiEndpoint().getAuthority()),
+                proxy.isPresent() ? s3Port : transport.uri(process.apiEndpoint().getAuthority()),
                 URI.create(process.value("ANVIL_MANAGEMENT")),
                 URI.create(process.value("ANVIL_CONSOLE")),
                 Stream.of("METADATA", "STORAGE_NODE", "MEMBERSHIP")
@@ -98,7 +111,7 @@ record AttackedSuite(Instance process, Transport transport, Target target, SigV4
         try (S3Client s3 = process.client()) {
             prepare(s3);
         }
-        return new AttackedSuite(process, transport, target, otherUser(target), slowServer);
+        return new AttackedSuite(process, transport, proxy, target, otherUser(target), slowServer);
     }
 
     /** An attack on a port that its client cannot speak to would always pass. This also starts the console. */
@@ -140,6 +153,9 @@ record AttackedSuite(Instance process, Transport transport, Target target, SigV4
                 "ldap://" + server.getAuthority(),
                 "ANVIL_IDENTITY_LDAP_BIND_DN",
                 "uid={},dc=example"));
+        if (transport.proxy().isPresent()) {
+            settings.put("ANVIL_TRUSTED_PROXIES", "127.0.0.1");
+        }
         if (transport == Transport.TLS) {
             for (String name : List.of("TLS_CERTIFICATE", "CLUSTER_TLS_CERTIFICATE", "CLUSTER_TLS_CA")) {
                 settings.put("ANVIL_" + name, SuiteCertificate.CERTIFICATE.toString());
@@ -234,6 +250,7 @@ record AttackedSuite(Instance process, Transport transport, Target target, SigV4
     }
 
     void close() throws IOException {
+        proxy.ifPresent(RunningProxy::close);
         process.close();
         slowServer.close();
     }

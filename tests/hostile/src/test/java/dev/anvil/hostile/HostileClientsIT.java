@@ -28,17 +28,28 @@ import org.junit.jupiter.params.provider.MethodSource;
  * long the client waits.
  *
  * <p>An attack uses all ports that speak its protocol at the same time. The long check runs each attack with and
- * without TLS. Otherwise the seed chooses one of the two for it.
+ * without TLS. Otherwise the seed chooses one of the two for it. The long check of the proxies sends the attacks on S3
+ * and gRPC through nginx and Caddy, with the files in {@code deploy/proxy}.
  *
  * <p>{@code -Danvil.hostile.seconds=3600} sets the duration, {@code -Danvil.hostile.scenario=NAME,NAME} selects
  * attacks, {@code -Danvil.hostile.transports=PLAIN,TLS} their transports, and {@code -Danvil.seed=N} repeats a run.
  */
-@RunsIn({Level.CI, Level.ATTACKS})
+@RunsIn({Level.CI, Level.ATTACKS, Level.PROXIES})
 class HostileClientsIT {
     private static final Set<String> ONLY =
             Set.of(System.getProperty("anvil.hostile.scenario", "").split(","));
 
-    private static final String TRANSPORTS = System.getProperty("anvil.hostile.transports", "");
+    private static final Set<String> TRANSPORTS =
+            Set.of(System.getProperty("anvil.hostile.transports", "").split(","));
+
+    /** These attacks use no port that is behind the proxy. */
+    private static final Set<Scenario> BESIDE_THE_PROXY = Set.of(
+            Scenario.GOSSIP_DATAGRAMS,
+            Scenario.OPEN_INTERNAL_CALLS,
+            Scenario.CONSOLE_FORMS,
+            Scenario.PREVIEWS,
+            Scenario.UNREAD_ZIP_FILES,
+            Scenario.CONSOLE_PAGES);
 
     private static final long SEED = Seed.value();
 
@@ -96,9 +107,12 @@ class HostileClientsIT {
 
     private static boolean runs(Scenario scenario, Transport transport) {
         if (scenario == Scenario.CORRUPT_TLS_RECORDS) {
-            return transport == Transport.TLS;
+            return transport == Transport.TLS && (TRANSPORTS.contains("") || TRANSPORTS.contains("TLS"));
         }
-        return TRANSPORTS.isEmpty()
+        if (transport.proxy().isPresent() && BESIDE_THE_PROXY.contains(scenario)) {
+            return false;
+        }
+        return TRANSPORTS.contains("")
                 ? Math.floorMod(SEED + scenario.ordinal(), 2) == transport.ordinal()
                 : TRANSPORTS.contains(transport.name());
     }

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /**
@@ -39,6 +40,11 @@ final class Http2Frames implements Attack {
 
     Http2Frames(Target target) {
         this.target = target;
+    }
+
+    static boolean beginsConnection(byte[] bytes) {
+        int length = Math.min(bytes.length, PREFACE.length);
+        return length > 0 && Arrays.equals(bytes, 0, length, PREFACE, 0, length);
     }
 
     private URI port(SplittableRandom random) {

@@ -13,43 +13,54 @@ import java.time.Duration;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** A connection that sends exact bytes, and reads only when the test requests it. It uses TLS for {@code https}. */
+/**
+ * A connection that sends exact bytes, and reads only when the test requests it. It uses TLS for {@code https}, and
+ * shakes hands before its first bytes, which tell it the protocol that it has to offer to a proxy.
+ */
 final class RawConnection implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
     private static final Duration HANDSHAKE = Duration.ofSeconds(10);
     private static final int MAX_LINE = 8_000;
 
     private final Socket wire = new Socket();
-    private final Socket socket;
+    private final URI target;
+    private final Duration handshake;
+    private Socket socket = wire;
 
     RawConnection(URI target) throws IOException {
         this(target, HANDSHAKE);
     }
 
     RawConnection(URI target, Duration handshake) throws IOException {
+        this.target = target;
+        this.handshake = handshake;
         try {
             // With a small buffer unread responses remain on the server.
             wire.setReceiveBufferSize(4_096);
             wire.connect(new InetSocketAddress(target.getHost(), target.getPort()), CONNECT_MILLIS);
-            socket = Target.usesTls(target) ? startTls(target, handshake) : wire;
         } catch (IOException e) {
             wire.close();
             throw e;
         }
     }
 
-    private Socket startTls(URI target, Duration patience) throws IOException {
+    private Socket startTls(String protocol) throws IOException {
         wire.setTcpNoDelay(true);
-        wire.setSoTimeout((int) patience.toMillis());
+        wire.setSoTimeout((int) handshake.toMillis());
         SSLSocket tls = (SSLSocket) SuiteCertificate.CONTEXT
                 .getSocketFactory()
                 .createSocket(wire, target.getHost(), target.getPort(), true);
         SSLParameters parameters = tls.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"http/1.1", "h2"});
+        parameters.setApplicationProtocols(new String[] {protocol});
         // This version resumes a session without a key exchange, so that an attack gets its connections in time.
         parameters.setProtocols(new String[] {"TLSv1.2"});
         tls.setSSLParameters(parameters);
-        tls.startHandshake();
+        try {
+            tls.startHandshake();
+        } catch (IOException e) {
+            wire.close();
+            throw e;
+        }
         return tls;
     }
 
@@ -58,6 +69,9 @@ final class RawConnection implements AutoCloseable {
     }
 
     RawConnection send(byte[] bytes) throws IOException {
+        if (socket == wire && Target.usesTls(target)) {
+            socket = startTls(Http2Frames.beginsConnection(bytes) ? "h2" : "http/1.1");
+        }
         OutputStream out = socket.getOutputStream();
         out.write(bytes);
         out.flush();

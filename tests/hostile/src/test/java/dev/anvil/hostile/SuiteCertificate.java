@@ -1,6 +1,9 @@
 package dev.anvil.hostile;
 
 import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.ProxyKind;
+import dev.anvil.testkit.RunningProxy;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +32,12 @@ final class SuiteCertificate {
     static final SSLContext CONTEXT = MANAGERS.createSslContext("TLS");
 
     private SuiteCertificate() {}
+
+    /** Starts a proxy with this certificate. Its files are beside the data folder of the instance. */
+    static RunningProxy startProxy(ProxyKind kind, Path data, Instance instance) {
+        Path folder = data.resolveSibling(data.getFileName() + "-proxy");
+        return RunningProxy.start(kind, folder, ProxyKind.Gateways.of(instance), CERTIFICATE, KEY);
+    }
 
     private static Path create() {
         try {

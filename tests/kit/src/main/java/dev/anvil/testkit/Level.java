@@ -42,6 +42,8 @@ public enum Level {
     PROXIES(
             "proxies, the shared cache, monitoring and single sign-on",
             "-Danvil.proxy.upload-megabytes=2048",
+            "-Danvil.hostile.seconds=300",
+            "-Danvil.hostile.transports=NGINX,CADDY,CADDY_ONE_PORT",
             "-Danvil.test.jvm="),
     BROKERS("notifications to Kafka, NATS and RabbitMQ"),
     UPGRADES("rolling restarts, and an upgrade from an earlier version"),

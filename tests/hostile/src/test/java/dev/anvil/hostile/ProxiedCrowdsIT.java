@@ -1,0 +1,39 @@
+package dev.anvil.hostile;
+
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.ProxyKind;
+import dev.anvil.testkit.RunningProxy;
+import dev.anvil.testkit.RunsIn;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Crowds behind a proxy. Caddy with one port sends all their requests by HTTP/2. */
+@RunsIn(Level.CROWDS)
+@ParameterizedClass
+@EnumSource(names = {"NGINX", "CADDY", "CADDY_ONE_PORT"})
+@SuppressWarnings("NullAway.Init") // The proxy is started before each kind.
+class ProxiedCrowdsIT extends Crowds {
+    private static RunningProxy proxy;
+
+    @Parameter
+    ProxyKind kind = ProxyKind.NGINX;
+
+    @BeforeParameterizedClassInvocation
+    static void start(ProxyKind kind, @TempDir Path folder) throws Exception {
+        Path data = folder.resolve("data");
+        proxy = SuiteCertificate.startProxy(kind, data, up(data, Map.of("ANVIL_TRUSTED_PROXIES", "127.0.0.1")));
+        prepare(proxy.endpoint(), kind.name());
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        proxy.close();
+        up.close();
+    }
+}
