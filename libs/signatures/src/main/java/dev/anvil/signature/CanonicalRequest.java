@@ -73,6 +73,10 @@ final class CanonicalRequest {
     /** Version 2 of the AWS SDK for JavaScript moves a header into the URL, and signs it as a header nevertheless. */
     private static List<String> values(SignedRequest request, String name) {
         List<String> sent = request.headers().all(name);
+        if (sent.isEmpty() && name.equals("content-length") && hasNoBody(request)) {
+            // Proxies that are written in Go, such as Caddy, remove this header from a GET or a DELETE.
+            return List.of("0");
+        }
         if (!sent.isEmpty() || !HoistedHeaderMerger.isInUrl(request, name)) {
             return sent;
         }
@@ -81,6 +85,11 @@ final class CanonicalRequest {
                 .map(Parameter::value)
                 .limit(1)
                 .toList();
+    }
+
+    private static boolean hasNoBody(SignedRequest request) {
+        return List.of("GET", "HEAD", "DELETE").contains(request.method())
+                && request.headers().all("transfer-encoding").isEmpty();
     }
 
     private static String withSingleSpaces(String value) {
