@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /**
@@ -118,6 +119,7 @@ abstract class Crowds {
     @ValueSource(strings = {"signed", "presigned", "anonymous"})
     void twoThousandSlowDownloadsAreServed(String kind) throws Exception {
         String request = get(kind, "large");
+        long completedBefore = completedDownloads();
         Semaphore starting = new Semaphore(200);
         CountDownLatch running = new CountDownLatch(2_000);
         gather(2_000, number -> {
@@ -141,7 +143,9 @@ abstract class Crowds {
             }
         });
         awaitArrival(running);
-        awaitParked(2_000);
+        // The sockets of a proxy can take a whole download.
+        await().untilAsserted(() ->
+                assertThat(parked() + completedDownloads() - completedBefore).isGreaterThanOrEqualTo(2_000));
         measure(kind + " downloads");
         disperse();
     }
@@ -226,8 +230,15 @@ abstract class Crowds {
 
     /** A client would notice an abort only after it has read what the system has buffered. */
     static void awaitParked(long transfers) {
-        await().untilAsserted(() ->
-                assertThat(WatchersIT.metric(up, "anvil_s3_requests_parked")).isGreaterThanOrEqualTo(transfers));
+        await().untilAsserted(() -> assertThat(parked()).isGreaterThanOrEqualTo(transfers));
+    }
+
+    private static long parked() throws IOException {
+        return WatchersIT.metric(up, "anvil_s3_requests_parked");
+    }
+
+    private static long completedDownloads() throws IOException {
+        return WatchersIT.metric(up, "anvil_s3_requests_seconds_count{code=\"-\",operation=\"GetObject\"");
     }
 
     void measure(String crowd) throws Exception {
@@ -281,6 +292,8 @@ abstract class Crowds {
     private static String presign(String key) {
         try (S3Presigner presigner = S3Presigner.builder()
                 .endpointOverride(user.endpoint())
+                .serviceConfiguration(
+                        S3Configuration.builder().pathStyleAccessEnabled(true).build())
                 .region(Region.of(user.region()))
                 .credentialsProvider(
                         StaticCredentialsProvider.create(AwsBasicCredentials.create(user.keyId(), user.secret())))
