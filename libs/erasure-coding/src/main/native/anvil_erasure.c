@@ -30,7 +30,7 @@ static void fail(JNIEnv *env, const char *message) {
 }
 
 JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_multiply(
-        JNIEnv *env, jclass type, jint length, jint sources, jint targets, jbyteArray tables, jobjectArray arrays,
+        JNIEnv *env, jclass type, jint length, jint sources, jint targets, jbyteArray tables, jobjectArray memory,
         jintArray offsets) {
     jbyteArray unit[MAX_UNITS];
     jbyte *base[MAX_UNITS];
@@ -45,12 +45,20 @@ JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_multiply(
     }
     (*env)->GetIntArrayRegion(env, offsets, 0, count, offset);
     for (int i = 0; i < count; i++) {
-        unit[i] = (jbyteArray) (*env)->GetObjectArrayElement(env, arrays, i);
+        unit[i] = (jbyteArray) (*env)->GetObjectArrayElement(env, memory, i);
+        /* A negative offset marks a direct buffer, which needs no pinning. */
+        if (offset[i] < 0 && (start[i] = (*env)->GetDirectBufferAddress(env, unit[i])) == 0) {
+            fail(env, "this JVM does not reveal the address of a direct buffer; set the coder to JAVA");
+            return;
+        }
     }
 
     /* Until all arrays are released, no other JNI function may be called. */
     jbyte *table = (*env)->GetPrimitiveArrayCritical(env, tables, 0);
     for (; table != 0 && held < count; held++) {
+        if (offset[held] < 0) {
+            continue;
+        }
         jboolean copy = JNI_FALSE;
         base[held] = (*env)->GetPrimitiveArrayCritical(env, unit[held], &copy);
         if (base[held] == 0) {
@@ -65,7 +73,9 @@ JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_multiply(
         ec_encode_data(length, sources, targets, (unsigned char *) table, start, start + sources);
     }
     for (int i = held - 1; i >= 0; i--) {
-        (*env)->ReleasePrimitiveArrayCritical(env, unit[i], base[i], i < sources ? JNI_ABORT : 0);
+        if (offset[i] >= 0) {
+            (*env)->ReleasePrimitiveArrayCritical(env, unit[i], base[i], i < sources ? JNI_ABORT : 0);
+        }
     }
     if (table != 0) {
         (*env)->ReleasePrimitiveArrayCritical(env, tables, table, JNI_ABORT);

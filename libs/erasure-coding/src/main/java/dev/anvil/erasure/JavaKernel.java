@@ -1,6 +1,5 @@
 package dev.anvil.erasure;
 
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.util.Arrays;
@@ -53,7 +52,8 @@ final class JavaKernel implements CodingKernel {
     private static LongBuffer[] asWords(UnitBuffer[] units, int length) {
         LongBuffer[] words = new LongBuffer[units.length];
         for (int i = 0; i < units.length; i++) {
-            words[i] = ByteBuffer.wrap(units[i].array(), units[i].offset(), length)
+            words[i] = units[i].bytes()
+                    .slice(0, length)
                     .order(ByteOrder.nativeOrder())
                     .asLongBuffer();
         }

@@ -78,16 +78,13 @@ final class Matrix {
      */
     void multiplyBytes(UnitBuffer[] sources, UnitBuffer[] targets, int from, int to) {
         for (int row = 0; row < targets.length; row++) {
-            byte[] sums = targets[row].array();
-            int offset = targets[row].offset();
-            Arrays.fill(sums, offset + from, offset + to, (byte) 0);
-            for (int column = 0; column < sources.length; column++) {
-                byte[] products = GaloisField.productsOf(get(row, column));
-                byte[] source = sources[column].array();
-                int sourceOffset = sources[column].offset();
-                for (int i = from; i < to; i++) {
-                    sums[offset + i] ^= products[source[sourceOffset + i] & 0xff];
+            for (int i = from; i < to; i++) {
+                int sum = 0;
+                for (int column = 0; column < sources.length; column++) {
+                    sum ^= GaloisField.productsOf(get(row, column))[
+                            sources[column].bytes().get(i) & 0xff];
                 }
+                targets[row].bytes().put(i, (byte) sum);
             }
         }
     }

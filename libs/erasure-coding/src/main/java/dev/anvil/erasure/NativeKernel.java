@@ -9,6 +9,9 @@ final class NativeKernel implements CodingKernel {
     /** The size to which ISA-L expands one coefficient. */
     private static final int TABLE_BYTES = 32;
 
+    /** The offset of a unit that begins at the address of a direct buffer. */
+    private static final int DIRECT = -1;
+
     static final BundledNativeLibraries LIBRARIES = BundledNativeLibraries.load(
             NativeKernel.class,
             List.of("libisal.so.2", "libanvilerasure.so"),
@@ -37,20 +40,20 @@ final class NativeKernel implements CodingKernel {
         @Override
         public void apply(UnitBuffer[] sources, UnitBuffer[] targets, int length) {
             int count = sources.length + targets.length;
-            byte[][] arrays = new byte[count][];
+            Object[] memory = new Object[count];
             int[] offsets = new int[count];
             for (int i = 0; i < count; i++) {
                 UnitBuffer unit = i < sources.length ? sources[i] : targets[i - sources.length];
-                arrays[i] = unit.array();
-                offsets[i] = unit.offset();
+                memory[i] = unit.bytes().isDirect() ? unit.bytes() : unit.array();
+                offsets[i] = unit.bytes().isDirect() ? DIRECT : unit.offset();
             }
-            multiply(length, sources.length, targets.length, tables, arrays, offsets);
+            multiply(length, sources.length, targets.length, tables, memory, offsets);
         }
     }
 
     private static native void initTables(int sources, int targets, byte[] coefficients, byte[] tables);
 
-    /** {@code arrays} contains the sources, then the targets. */
+    /** {@code memory} contains the sources, then the targets, each as an array or a direct buffer. */
     private static native void multiply(
-            int length, int sources, int targets, byte[] tables, byte[][] arrays, int[] offsets);
+            int length, int sources, int targets, byte[] tables, Object[] memory, int[] offsets);
 }

@@ -36,6 +36,6 @@ final class PlainCopyCoder implements ErasureCoder {
     }
 
     private static void copy(UnitBuffer source, UnitBuffer target, int length) {
-        System.arraycopy(source.array(), source.offset(), target.array(), target.offset(), length);
+        target.bytes().put(0, source.bytes(), 0, length);
     }
 }

@@ -2,7 +2,7 @@ package dev.anvil.erasure;
 
 import java.util.Objects;
 
-/** Checks arguments that would make a kernel, especially a native one, read or write outside of its arrays. */
+/** Checks arguments that would make a kernel, especially a native one, read or write outside of its buffers. */
 final class StripeBoundsCheck {
     private StripeBoundsCheck() {}
 
@@ -24,6 +24,7 @@ final class StripeBoundsCheck {
         }
         for (UnitBuffer unit : parity) {
             checkUnit(unit, length);
+            checkWritable(unit);
         }
     }
 
@@ -45,6 +46,15 @@ final class StripeBoundsCheck {
         }
         for (int position : new SlotSet(present.bits() | wanted.bits()).positions()) {
             checkUnit(stripe[position], length);
+            if (wanted.contains(position)) {
+                checkWritable(stripe[position]);
+            }
+        }
+    }
+
+    private static void checkWritable(UnitBuffer target) {
+        if (target.bytes().isReadOnly()) {
+            throw new IllegalArgumentException("a unit that is computed must not be read-only");
         }
     }
 
@@ -56,6 +66,6 @@ final class StripeBoundsCheck {
 
     private static void checkUnit(UnitBuffer unit, int length) {
         Objects.requireNonNull(unit, "unit");
-        Objects.checkFromIndexSize(unit.offset(), length, unit.array().length);
+        Objects.checkFromIndexSize(0, length, unit.bytes().capacity());
     }
 }

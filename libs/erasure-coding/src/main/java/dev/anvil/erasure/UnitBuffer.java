@@ -1,18 +1,34 @@
 package dev.anvil.erasure;
 
+import java.nio.ByteBuffer;
+
 /**
- * One unit of a stripe: bytes of {@code array} from {@code offset} on. Units may share an array, so that a stripe that
- * was read in one piece is encoded in place. The length is a property of the stripe and is passed with the call.
+ * One unit of a stripe: the bytes of a direct buffer or of an array, from the position of the buffer on. Units may
+ * share their memory, so that a stripe that was read in one piece is encoded in place. The length is a property of the
+ * stripe and is passed with the call.
  */
-@SuppressWarnings("ArrayRecordComponent") // A view of a pooled buffer; instances are never compared.
-public record UnitBuffer(byte[] array, int offset) {
+public record UnitBuffer(ByteBuffer bytes) {
     public UnitBuffer {
-        if (offset < 0 || offset > array.length) {
-            throw new IllegalArgumentException("unit starts at " + offset + " in an array of " + array.length);
+        if (!bytes.isDirect() && !bytes.hasArray()) {
+            throw new IllegalArgumentException("a unit in the heap must not be read-only");
         }
+        bytes = bytes.slice();
+    }
+
+    public UnitBuffer(byte[] array, int offset) {
+        this(ByteBuffer.wrap(array).position(offset));
     }
 
     public static UnitBuffer of(byte[] array) {
         return new UnitBuffer(array, 0);
+    }
+
+    /** Fails for a direct buffer. */
+    public byte[] array() {
+        return bytes.array();
+    }
+
+    public int offset() {
+        return bytes.arrayOffset();
     }
 }

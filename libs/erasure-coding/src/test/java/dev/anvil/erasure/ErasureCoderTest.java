@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -102,6 +103,31 @@ final class ErasureCoderTest {
         Arrays.fill(stripe, length, 3 * length, (byte) 0);
         coder.reconstruct(units, SlotSet.of(0, 3, 4, 5), SlotSet.of(1, 2), length);
         assertThat(stripe).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("codings")
+    void unitsMayBeInDirectBuffers(ErasureCoding coding) {
+        ErasureCoder coder = coding.coder(4, 2);
+        int length = 5003;
+        byte[] stripe = new byte[6 * length];
+        Seed.random().nextBytes(stripe);
+        UnitBuffer[] units = new UnitBuffer[6];
+        Arrays.setAll(units, i -> new UnitBuffer(stripe, i * length));
+        coder.encode(Arrays.copyOfRange(units, 0, 4), Arrays.copyOfRange(units, 4, 6), length);
+        ByteBuffer sources =
+                ByteBuffer.allocateDirect(stripe.length).put(stripe).asReadOnlyBuffer();
+        ByteBuffer target = ByteBuffer.allocateDirect(length + 2);
+        units[0] = new UnitBuffer(sources.position(0));
+        units[5] = new UnitBuffer(sources.position(5 * length));
+        units[1] = new UnitBuffer(target.position(1));
+
+        coder.reconstruct(units, SlotSet.of(0, 2, 3, 5), SlotSet.of(1), length);
+
+        assertThat(target.slice(1, length)).isEqualTo(ByteBuffer.wrap(stripe, length, length));
+        assertThat(List.of(target.get(0), target.get(length + 1))).containsOnly((byte) 0);
+        assertThatThrownBy(() -> coder.reconstruct(units, SlotSet.of(1, 2, 3, 4), SlotSet.of(0), length))
+                .hasMessageContaining("read-only");
     }
 
     @ParameterizedTest
