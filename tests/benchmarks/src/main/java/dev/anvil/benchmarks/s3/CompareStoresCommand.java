@@ -97,7 +97,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
     @Option(
             names = "--part",
             split = ",",
-            description = "Of ${COMPLETION-CANDIDATES}. Default: the first three; with --data or --cluster, only load.")
+            description =
+                    "Of ${COMPLETION-CANDIDATES}. Default: the first three; with --data, only load. With --cluster, load omits the loss of a node.")
     private List<Part> parts = new ArrayList<>();
 
     @Option(names = "--rivals", split = ",", description = "Of minio, weed, rustfs, garage. Default: all on the PATH.")
@@ -117,8 +118,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
 
     @Option(
             names = "--warm-up",
-            description = "The maximum number of passes over the small objects before the rounds. The first one is"
-                    + " shown as the first minute. Default: 6.")
+            description = "The maximum number of passes over the small objects before the rounds; the others get half"
+                    + " as many. The first one is shown as the first minute. Default: 6.")
     private @Nullable Integer warmUpPasses;
 
     @Option(
@@ -149,6 +150,12 @@ public final class CompareStoresCommand implements Callable<Integer> {
                             + " node killed. As root, the nodes get a network of their own; otherwise other"
                             + " machines can reach them.")
     private boolean cluster;
+
+    @Option(
+            names = "--services",
+            description = "With --cluster: run Anvil as separate services with three storage nodes, and kill none. It"
+                    + " needs a checkout, openssl and the programs of PostgreSQL.")
+    private boolean services;
 
     @Option(
             names = "--delay",
@@ -263,6 +270,9 @@ public final class CompareStoresCommand implements Callable<Integer> {
         require(
                 delayMillis == 0 || (delayMillis > 0 && cluster),
                 "--delay takes a positive number, and needs --cluster");
+        require(
+                !services || (cluster && !tls && delayMillis == 0),
+                "--services needs --cluster, without --tls or --delay");
         require(!tls || instances.isEmpty(), "--tls starts its own instance: omit --data");
         require(
                 slowdown == 1 || (slowdown > 1 && disks.isEmpty()),
@@ -434,27 +444,45 @@ public final class CompareStoresCommand implements Callable<Integer> {
         return new LoadComparison(title, plan(), names, proc, this::printProgress);
     }
 
-    /** Clusters cannot take turns, because their nodes would take a pause for a failure of the others. */
+    /** Anvil starts last, so that its compilers are not at work during the first minute of the others. */
     private void compareClusters(StoreLauncher launcher, List<String> names) throws IOException, InterruptedException {
-        LoadComparison healthy = loadComparison(", three nodes", names);
+        LoadComparison healthy = loadComparison(services ? ", separate services" : ", three nodes", names);
         LoadComparison degraded = loadComparison(", one node dead", names);
         ResultTable losses = new ResultTable("One of three nodes is killed", names);
         ResultTable costs = new ResultTable("Memory", names);
-        oneAtATime(launcher, names, name -> {
-            StoreProcess store = launcher.startCluster(name);
-            Map<String, StoreProcess> alone = Map.of(name, store);
-            healthy.warmUp(alone, false);
-            complete &= healthy.measure(alone);
-            if (!quick) {
-                measureIdle(alone, costs);
-                printProgress("killing a node of " + name);
-                NodeLoss loss = NodeLoss.measure(store, NODE_LOSS_TIME);
-                losses.add("longest pause, seconds", name, loss.longestPause().toMillis() / 1e3);
-                losses.add("failed requests of one client", name, loss.failedRequests());
-                // Here, a store that fails is a result.
-                degraded.measure(alone);
+        SequencedMap<String, StoreProcess> stores = new LinkedHashMap<>();
+        for (String name : names.reversed()) {
+            printProgress("starting " + name);
+            try {
+                StoreProcess store = services && name.equals(StoreLauncher.ANVIL)
+                        ? launcher.startServices()
+                        : launcher.startCluster(name);
+                healthy.warmUp(name, store, true, stores.values());
+                stores.putFirst(name, store);
+            } catch (IOException e) {
+                reportFailure(name, e);
+                launcher.remove(name);
             }
-        });
+        }
+        complete &= healthy.measure(stores);
+        if (!quick && !services && parts.isEmpty()) {
+            measureIdle(stores, costs);
+            for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+                printProgress("killing a node of " + store.getKey());
+                try {
+                    NodeLoss loss = NodeLoss.measure(store.getValue(), NODE_LOSS_TIME);
+                    losses.add(
+                            "longest pause, seconds",
+                            store.getKey(),
+                            loss.longestPause().toMillis() / 1e3);
+                    losses.add("failed requests of one client", store.getKey(), loss.failedRequests());
+                } catch (IOException e) {
+                    reportFailure(store.getKey(), e);
+                }
+            }
+            // Here, a store that fails is a result.
+            degraded.measure(stores);
+        }
         print(healthy.markdown() + losses.markdown() + degraded.markdown());
         print("Round trips between the nodes were delayed by " + delayMillis + " ms. "
                 + (tls

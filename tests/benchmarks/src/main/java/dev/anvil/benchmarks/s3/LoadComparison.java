@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,7 @@ final class LoadComparison {
     /** Some stores fail now and then when a copied object is overwritten at the same time. */
     private static final int MIN_REQUESTS_PER_FAILURE = 100;
 
-    /** A store is warm when a pass over the small objects is within this factor of the fastest one before. */
+    /** A store is warm when a pass over a group of workloads is within this factor of the fastest one before. */
     private static final double WARM_FACTOR = 1.05;
 
     /**
@@ -47,6 +48,15 @@ final class LoadComparison {
         void addTo(ResultTable table, String row, String store) {
             table.add(row, store, result.perSecond(), processors.isVoid());
         }
+
+        void addCostTo(ResultTable table, String row, String store, long objectBytes) {
+            boolean large = objectBytes >= 1 << 20;
+            double amount = large
+                    ? (double) result.bytes() / (1 << 30)
+                    : result.micros().getTotalCount() / 1e6;
+            String unit = large ? ", seconds per GiB" : ", µs per request";
+            table.add(row + unit, store, processors.secondsOfStore() / amount, processors.isVoid());
+        }
     }
 
     private static final Group FIRST_PUTS = new Group("4 KiB", 16, 2_000, List.of(Workload.put));
@@ -60,6 +70,8 @@ final class LoadComparison {
     private final List<Group> groups;
     private final ResultTable firstMinute;
     private final ResultTable rates;
+    private final ResultTable costs;
+    private final ResultTable warmUp;
     private final ResultTable deferred;
     private final LatencyTable latencies;
 
@@ -76,11 +88,13 @@ final class LoadComparison {
         this.groups = Stream.of(
                         smallObjects,
                         ONE_CLIENT,
-                        new Group("1 MiB", 16, 64, List.of(Workload.mixed)),
+                        new Group("1 MiB", 16, 64, List.of(Workload.get, Workload.mixed)),
                         new Group("64 MiB", 4, 8, List.of(Workload.put, Workload.get, Workload.multipart)),
                         new Group("50 MiB", 8, 8, List.of(Workload.getpart)))
                 .filter(group -> !Collections.disjoint(group.workloads(), plan.workloads()))
                 .toList();
+        this.costs = new ResultTable("Processor time of the store", names);
+        this.warmUp = new ResultTable("Seconds of warm-up, until steady or at its limit", names);
         this.deferred = new ResultTable("Seconds of processor time after the load", names);
         this.firstMinute = new ResultTable("Requests per second, first minute", names);
         this.rates = new ResultTable(title, names);
@@ -94,37 +108,57 @@ final class LoadComparison {
         }
         for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
             turns.begin(store.getKey(), store.getValue(), stores.values());
-            warmUp(store.getKey(), store.getValue(), fresh);
-            turns.finishWork(store.getKey(), store.getValue());
+            warmUp(store.getKey(), store.getValue(), fresh, stores.values());
         }
     }
 
+    /** Gives one store its first load, while the others are idle. */
+    void warmUp(String name, StoreProcess store, boolean fresh, Collection<StoreProcess> all)
+            throws IOException, InterruptedException {
+        if (plan.warmUpPasses() == 0) {
+            return;
+        }
+        if (fresh) {
+            String row = FIRST_PUTS.describe(Workload.put) + ", first "
+                    + plan.duration().toSeconds() + " s";
+            run(store, FIRST_PUTS, all).forEach(puts -> puts.addTo(firstMinute, row, name));
+        }
+        for (Group group : groups) {
+            warmUp(name, store, group, fresh && group.equals(smallObjects), all);
+        }
+        turns.finishWork(name, store);
+    }
+
     /** Loads the store until its speed does not change any more. */
-    private void warmUp(String name, StoreProcess store, boolean fresh) throws IOException, InterruptedException {
+    private void warmUp(String name, StoreProcess store, Group group, boolean fresh, Collection<StoreProcess> all)
+            throws IOException, InterruptedException {
+        String objects = group.withClients("objects of " + group.size());
+        // The other groups share most of their code with the first one.
+        int passes = group.equals(smallObjects) ? plan.warmUpPasses() : Math.ceilDiv(plan.warmUpPasses(), 2);
         double previous = 0;
-        for (int pass = 1; pass <= plan.warmUpPasses(); pass++) {
-            progress.accept("warming up: " + name + ", pass " + pass);
-            boolean first = fresh && pass == 1;
-            if (first) {
-                String row = FIRST_PUTS.describe(Workload.put) + ", first "
-                        + plan.duration().toSeconds() + " s";
-                run(store, FIRST_PUTS).forEach(puts -> puts.addTo(firstMinute, row, name));
-            }
-            List<Measured> measured = run(store, smallObjects);
-            if (first) {
-                measured.forEach(each -> each.addTo(
-                        firstMinute, smallObjects.describe(each.result().workload()), name));
+        double seconds = 0;
+        boolean steady = false;
+        for (int pass = 1; pass <= passes && !steady; pass++) {
+            progress.accept("warming up: " + name + ", " + objects + ", pass " + pass);
+            List<Measured> measured = run(store, group, all);
+            if (fresh && pass == 1) {
+                measured.forEach(each ->
+                        each.addTo(firstMinute, group.describe(each.result().workload()), name));
             }
             double geometricMean = Math.exp(measured.stream()
                     .mapToDouble(each -> Math.log(each.result().perSecond()))
                     .average()
                     .orElse(Double.NEGATIVE_INFINITY));
             // A pass that is much slower than an earlier one was disturbed, and says nothing about the warm-up.
-            if (geometricMean <= previous * WARM_FACTOR && previous <= geometricMean * WARM_FACTOR) {
-                return;
-            }
+            steady = geometricMean <= previous * WARM_FACTOR && previous <= geometricMean * WARM_FACTOR;
+            seconds += steady
+                    ? 0
+                    : measured.stream()
+                            .mapToDouble(each -> each.result().seconds())
+                            .sum();
             previous = Math.max(previous, geometricMean);
         }
+        warmUp.add(objects, name, seconds);
     }
 
     /** A store that fails lacks these results. Returns whether all results are there. */
@@ -137,7 +171,7 @@ final class LoadComparison {
                 for (Map.Entry<String, StoreProcess> store : order) {
                     try {
                         turns.begin(store.getKey(), store.getValue(), stores.values());
-                        measure(round, group, store.getKey(), store.getValue());
+                        measure(round, group, store.getKey(), store.getValue(), stores.values());
                     } catch (IOException e) {
                         progress.accept(store.getKey() + " cannot be measured: " + e.getMessage());
                         complete = false;
@@ -151,15 +185,18 @@ final class LoadComparison {
         return complete;
     }
 
-    private void measure(int round, Group group, String name, StoreProcess store)
+    private void measure(int round, Group group, String name, StoreProcess store, Collection<StoreProcess> all)
             throws IOException, InterruptedException {
-        for (Measured measured : run(store, group)) {
+        for (Measured measured : run(store, group, all)) {
             WorkloadResult result = measured.result();
             String row = group.describe(result.workload());
             progress.accept("round " + round + " of " + plan.rounds() + ": " + name + ", " + row + ": "
                     + ResultTable.number(result.perSecond()) + " per second"
                     + measured.processors().remark());
             measured.addTo(rates, row, name);
+            if (!store.processes().isEmpty()) {
+                measured.addCostTo(costs, row, name, QuantityParser.bytes(group.size()));
+            }
             if (group.size().equals(smallObjects.size())
                     && !measured.processors().isVoid()) {
                 latencies.add(row, name, result.micros());
@@ -168,7 +205,8 @@ final class LoadComparison {
         deferred.add(group.withClients("objects of " + group.size()), name, turns.finishWork(name, store));
     }
 
-    private List<Measured> run(StoreProcess store, Group group) throws IOException, InterruptedException {
+    private List<Measured> run(StoreProcess store, Group group, Collection<StoreProcess> all)
+            throws IOException, InterruptedException {
         List<Workload> selected =
                 group.workloads().stream().filter(plan.workloads()::contains).toList();
         List<Measured> results = new ArrayList<>();
@@ -186,7 +224,7 @@ final class LoadComparison {
                     // Otherwise a store with slow puts would have fewer objects, and its listings shorter pages.
                     runner.putMissingObjects();
                 }
-                ProcessorUse use = new ProcessorUse(proc, store);
+                ProcessorUse use = new ProcessorUse(proc, store, all);
                 WorkloadResult result = runner.run(workload);
                 if (result.failures() > 0) {
                     progress.accept(store.target() + " failed: " + result.line());
@@ -208,8 +246,10 @@ final class LoadComparison {
 
     String markdown() {
         return rates.markdownWithRatios()
+                + costs.markdown()
                 + rates.spread().markdown()
                 + firstMinute.markdownWithRatios()
+                + warmUp.markdown()
                 + latencies.markdown()
                 + deferred.markdown();
     }

@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,10 +52,17 @@ final class ProcessorUse {
 
     private final Path proc;
     private final StoreProcess store;
+    private final Collection<StoreProcess> compared;
     private final Sample before;
 
     /** @param proc the folder {@code /proc} */
     ProcessorUse(Path proc, StoreProcess store) throws IOException {
+        this(proc, store, List.of());
+    }
+
+    /** @param compared the stores of the comparison, whose idle load does not make a measurement void */
+    ProcessorUse(Path proc, StoreProcess store, Collection<StoreProcess> compared) throws IOException {
+        this.compared = compared;
         this.proc = proc;
         this.store = store;
         this.before = sample();
@@ -66,6 +75,10 @@ final class ProcessorUse {
     Result result() throws IOException {
         Sample now = sample();
         Set<Long> ofStore = store.processes().stream().map(ProcessHandle::pid).collect(Collectors.toSet());
+        Set<Long> ofOthers = compared.stream()
+                .flatMap(other -> other.processes().stream())
+                .map(ProcessHandle::pid)
+                .collect(Collectors.toSet());
         Ticks busy = now.busy().since(before.busy());
         long foreign = busy.user();
         long used = 0;
@@ -75,7 +88,7 @@ final class ProcessorUse {
             if (ofStore.contains(pid)) {
                 used += ticks.sum();
                 foreign -= ticks.user();
-            } else if (pid == ProcessHandle.current().pid()) {
+            } else if (pid == ProcessHandle.current().pid() || ofOthers.contains(pid)) {
                 foreign -= ticks.user();
             } else if (!now.kernelThreads().contains(pid)) {
                 foreign += ticks.system();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class RivalStoreProcess implements StoreProcess {
 
     private static final int FIRST_PORT = 19_000;
     private static final int PORTS_PER_CLUSTER = 10;
-    private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long START_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(3);
     private static final int POLL_INTERVAL_MILLIS = 50;
 
     /** Garage demands keys of this form. They stay the same when a store is restarted. */
@@ -92,6 +93,28 @@ final class RivalStoreProcess implements StoreProcess {
         } finally {
             if (!ready) {
                 new StoreCluster(nodes).close();
+            }
+        }
+    }
+
+    /** Starts the separate services of Anvil, which a script runs like a rival. */
+    static StoreCluster startServices(Path checkout, Map<String, String> variables, Path folder)
+            throws IOException, InterruptedException {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(
+                "BENCH_JAVA",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        int port = FIRST_PORT + PORTS_PER_CLUSTER * (1 + CLUSTER_PROGRAMS.size());
+        RivalStoreProcess services = launch("services.sh", checkout.toString(), all, folder, port, List.of());
+        boolean ready = false;
+        try {
+            services.awaitBucket("Anvil");
+            StartTimer.awaitWritable(services);
+            ready = true;
+            return new StoreCluster(List.of(services));
+        } finally {
+            if (!ready) {
+                services.close();
             }
         }
     }

@@ -9,7 +9,7 @@ record StoreCluster(List<? extends StoreProcess> nodes) implements StoreProcess 
 
     @Override
     public S3BenchmarkCommand.Target target() {
-        return nodes.get(1).target();
+        return nodes.get(nodes.size() / 2).target();
     }
 
     @Override
@@ -23,6 +23,15 @@ record StoreCluster(List<? extends StoreProcess> nodes) implements StoreProcess 
     public List<ProcessHandle> processes() {
         return nodes.stream().flatMap(node -> node.processes().stream()).toList();
     }
+
+    @Override
+    public int nodeCount() {
+        return NODES;
+    }
+
+    /** The nodes would take a pause for a failure of the others, so an idle cluster keeps running. */
+    @Override
+    public void setPaused(boolean paused) {}
 
     @Override
     public void killNode() throws IOException {

@@ -126,6 +126,16 @@ final class StoreLauncher {
                         : RivalStoreProcess.startCluster(program(name), variables, folderOf(name)));
     }
 
+    /** Starts the jars that the command {@code anvil} of a checkout has built. */
+    synchronized StoreProcess startServices() throws IOException, InterruptedException {
+        Path root = Path.of(Shell.run("readlink -f \"$(command -v \"$1\")\"", anvil))
+                .resolveSibling("");
+        if (!Files.exists(root.resolve("gateway-service/target/gateway-service.jar"))) {
+            throw new IOException("the separate services need a checkout, and " + root + " is none");
+        }
+        return register(ANVIL, RivalStoreProcess.startServices(root, variables, folderOf(ANVIL)));
+    }
+
     /** With separate disks, Anvil copies its catalogue to three of them in the background. */
     void awaitRedundancy(StoreProcess store) throws IOException, InterruptedException {
         if (!currentDisks().isEmpty() && store instanceof AnvilProcess instance) {

@@ -16,6 +16,10 @@ interface StoreProcess {
     /** Returns the processes of the store that run now. */
     List<ProcessHandle> processes();
 
+    default int nodeCount() {
+        return 1;
+    }
+
     /** Kills all processes of one node, without a chance to notify the others. */
     default void killNode() throws IOException {
         List<ProcessHandle> processes = processes();

@@ -48,7 +48,7 @@ final class StoreTurns {
             Thread.sleep(QUIET_TIME);
             double used = use.result().secondsOfStore();
             seconds += used;
-            if (used < QUIET_CORES * QUIET_TIME.toSeconds()) {
+            if (used < QUIET_CORES * store.nodeCount() * QUIET_TIME.toSeconds()) {
                 return seconds;
             }
         }
