@@ -52,6 +52,11 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>blob-io</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

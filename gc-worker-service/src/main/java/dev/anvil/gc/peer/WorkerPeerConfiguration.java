@@ -9,6 +9,7 @@ import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.peer.DriveAddresses;
 import dev.anvil.blob.peer.GrpcDriveContentsClient;
 import dev.anvil.blob.peer.GrpcDrivesClient;
+import dev.anvil.blob.peer.ShardSockets;
 import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.peer.CatalogueHeader;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
@@ -43,7 +44,7 @@ import org.springframework.context.annotation.Import;
 
 /** Creates the clients of the other services. */
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties({WorkerCatalogueSettings.class, ErasureCoderSettings.class})
+@EnableConfigurationProperties({WorkerCatalogueSettings.class, ShardIoSettings.class})
 @Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class})
 class WorkerPeerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
@@ -99,21 +100,32 @@ class WorkerPeerConfiguration {
     }
 
     @Bean
-    BufferPool bufferPool(MemoryBudget memory) {
+    ShardSockets shardSockets(ServiceChannelFactory channels, MemoryBudget memory, ShardIoSettings settings) {
+        return new ShardSockets(
+                channels, memory.openShare("repair-sockets", MemoryArea.DIRECT, 1), settings.shardSockets());
+    }
+
+    @Bean
+    BufferPool bufferPool(MemoryBudget memory, ShardSockets sockets) {
         MemoryAccount account = memory.openShare("repair-buffers", MemoryArea.HEAP, 3);
-        BufferPool pool = new BufferPool(account.maxBytes());
+        BufferPool pool = new BufferPool(account.maxBytes(), sockets.buffers());
         account.countOutside(pool::keptBytes);
         return pool;
     }
 
     @Bean
     DrivesClient drives(
-            ServiceChannelFactory channels, DriveAddresses addresses, BufferPool buffers, StampCache catalogueStamp) {
+            ServiceChannelFactory channels,
+            DriveAddresses addresses,
+            BufferPool buffers,
+            ShardSockets sockets,
+            StampCache catalogueStamp) {
         return new GrpcDrivesClient(
                         channels,
                         addresses,
                         BlobIoSettings.DEFAULT,
                         buffers,
+                        sockets,
                         () -> Optional.of(catalogueStamp.notOlderThan(MAX_STAMP_AGE)))
                 .at(Urgency.BACKGROUND);
     }
@@ -126,7 +138,7 @@ class WorkerPeerConfiguration {
     }
 
     @Bean
-    ErasureCoding erasureCoding(ErasureCoderSettings settings) {
+    ErasureCoding erasureCoding(ShardIoSettings settings) {
         ErasureCoding coding = CodingKernelSettingParser.coding(settings.coder());
         LOG.info("Erasure coder: {}: {}", coding.name(), coding.explanation());
         return coding;

@@ -1,11 +1,14 @@
 package dev.anvil.blob;
 
+import dev.anvil.runtime.memory.DirectBufferPool;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pool of byte arrays, because allocating, clearing and collecting new ones costs as much as the erasure coding.
@@ -18,6 +21,7 @@ public final class BufferPool {
     private static final int MIN_SIZE = 4 * 1024;
     private static final int SIZE_STEP = 64 * 1024;
 
+    private final @Nullable DirectBufferPool direct;
     private volatile long maxKeptBytes;
     private final AtomicLong keptBytes = new AtomicLong();
     private final AtomicLong clock = new AtomicLong();
@@ -30,7 +34,25 @@ public final class BufferPool {
     }
 
     public BufferPool(long maxKeptBytes) {
+        this(maxKeptBytes, null);
+    }
+
+    /** @param direct provides the memory for {@link #acquireForSocket} */
+    public BufferPool(long maxKeptBytes, @Nullable DirectBufferPool direct) {
         this.maxKeptBytes = maxKeptBytes;
+        this.direct = direct;
+    }
+
+    /** Returns bytes outside of the heap if there is room, because sockets and TLS would copy an array. */
+    public PooledBytes acquireForSocket(int length) {
+        if (direct != null) {
+            DirectBufferPool.PooledBuffer pooled = direct.newBuffer();
+            ByteBuffer bytes = pooled.tryTake(length);
+            if (bytes != null) {
+                return PooledBytes.of(bytes, pooled::close);
+            }
+        }
+        return PooledBytes.of(acquire(length), length, this);
     }
 
     /** Returns an array of at least this length. Its content is undefined. */

@@ -19,6 +19,10 @@ public interface DrivesClient {
         return false;
     }
 
+    default Distance distanceTo(DriveId drive) {
+        return Distance.OTHER_ZONE;
+    }
+
     default boolean isRotating(DriveId drive) {
         return false;
     }
@@ -55,7 +59,7 @@ public interface DrivesClient {
      */
     ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience);
 
-    /** Starts to read units of a sealed shard. Neither blocks nor throws; results and failures go to the listener. */
+    /** Starts to read a sealed shard. Blocks for milliseconds at most; results and failures go to the listener. */
     ShardRead read(ShardUnitRange range, ShardRead.Listener listener);
 
     /**

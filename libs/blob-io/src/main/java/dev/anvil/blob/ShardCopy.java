@@ -6,6 +6,7 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.background.SingleConsumerQueue;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -77,7 +77,7 @@ final class ShardSource {
         return state == State.RETRYABLE;
     }
 
-    void start(int firstStripe, int stripes) {
+    void start(int firstStripe, int stripes, int unitBytes) {
         int thisAttempt = ++attempt;
         state = State.ACTIVE;
         damage = null;
@@ -85,7 +85,7 @@ final class ShardSource {
         int ahead = Math.min(stripes, context.settings().readAheadUnits());
         unrequested = stripes - ahead;
         ShardRead newRead = context.drives()
-                .read(new ShardUnitRange(shard, firstStripe, stripes), new ShardRead.Listener() {
+                .read(new ShardUnitRange(shard, firstStripe, stripes, unitBytes), new ShardRead.Listener() {
                     @Override
                     public void onUnit(FetchedUnit unit) {
                         arrivals.accept(new Arrival(ShardSource.this, thisAttempt, unit, null));

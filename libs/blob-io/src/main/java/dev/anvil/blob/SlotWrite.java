@@ -2,6 +2,7 @@ package dev.anvil.blob;
 
 import dev.anvil.erasure.UnitBuffer;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.runtime.background.SingleConsumerQueue;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

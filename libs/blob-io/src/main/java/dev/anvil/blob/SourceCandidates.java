@@ -4,18 +4,21 @@ import dev.anvil.erasure.SlotSet;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ShardPlacement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The shards from which a read can choose: those on healthy drives first, and data before parity. */
+/** The shards from which a read can choose: healthy ones first, then the nearest, and data before parity. */
 final class SourceCandidates {
     private final List<ShardSource> preferred = new ArrayList<>();
     /** Shards on drives that are down, suspect or slow. They are used if the others are not sufficient. */
     private final List<ShardSource> fallbacks = new ArrayList<>();
 
     private final List<ShardSource> all = new ArrayList<>();
+    private final DrivesClient drives;
 
     SourceCandidates(BlobIoContext context, BlobLayout blob, SlotSet lost, Consumer<ShardSource.Arrival> arrivals) {
+        this.drives = context.drives();
         List<ShardSource> lastResorts = new ArrayList<>();
         for (int slot = 0; slot < blob.scheme().shards(); slot++) {
             ShardPlacement shard = blob.shards().get(slot);
@@ -48,7 +51,10 @@ final class SourceCandidates {
     /** Returns the sources that can be activated: unused ones first, then retired, then failed ones. */
     List<ShardSource> reserves() {
         List<ShardSource> reserves = new ArrayList<>();
-        all.stream().filter(ShardSource::isUnused).forEach(reserves::add);
+        preferred.stream().filter(ShardSource::isUnused).forEach(reserves::add);
+        reserves.sort(
+                Comparator.comparing(source -> drives.distanceTo(source.shard().drive())));
+        all.stream().skip(preferred.size()).filter(ShardSource::isUnused).forEach(reserves::add);
         all.stream().filter(ShardSource::isRetired).forEach(reserves::add);
         all.stream().filter(ShardSource::isRetryable).forEach(reserves::add);
         return reserves;

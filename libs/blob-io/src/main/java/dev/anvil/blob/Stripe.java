@@ -4,21 +4,24 @@ import dev.anvil.erasure.ErasureCoder;
 import dev.anvil.erasure.SlotSet;
 import dev.anvil.erasure.UnitBuffer;
 import java.nio.ByteBuffer;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The units of one stripe that were read, by position. The reader owns the memory until it requests the next stripe.
  */
 final class Stripe {
+    interface Memory {
+        /** Returns a buffer that is valid as long as the stripe, and that has an array unless it is for a socket. */
+        ByteBuffer lease(int length, boolean forSocket);
+    }
+
     private final int number;
     private final SlotSet present;
     private final int unitLength;
-    private final IntFunction<byte[]> memory;
+    private final Memory memory;
     private final @Nullable ByteBuffer[] bytes;
 
-    /** @param memory provides arrays of at least the given length, which are valid as long as the stripe */
-    Stripe(int number, int slots, SlotSet present, int unitLength, IntFunction<byte[]> memory) {
+    Stripe(int number, int slots, SlotSet present, int unitLength, Memory memory) {
         this.number = number;
         this.present = present;
         this.unitLength = unitLength;
@@ -52,28 +55,24 @@ final class Stripe {
         return unit.duplicate();
     }
 
-    /** Returns the unit as an array for the erasure coder, without copying if it is stored in one. */
+    /** Returns the unit in an array, without copying if it is stored in one. */
     UnitBuffer unit(int slot) {
         ByteBuffer unit = bytes(slot);
-        if (unit.hasArray()) {
-            return new UnitBuffer(unit.array(), unit.arrayOffset() + unit.position());
+        if (!unit.hasArray()) {
+            bytes[slot] = memory.lease(unitLength, false).put(0, unit, unit.position(), unitLength);
         }
-        byte[] copy = memory.apply(unitLength);
-        unit.get(copy, 0, unitLength);
-        bytes[slot] = ByteBuffer.wrap(copy, 0, unitLength);
-        return UnitBuffer.of(copy);
+        return new UnitBuffer(bytes(slot));
     }
 
     /** Reconstructs missing units from those that were read. */
     void reconstruct(ErasureCoder coder, SlotSet missing) {
         UnitBuffer[] units = new UnitBuffer[bytes.length];
         for (int slot : present.positions()) {
-            units[slot] = unit(slot);
+            units[slot] = bytes(slot).isDirect() ? new UnitBuffer(bytes(slot)) : unit(slot);
         }
         for (int slot : missing.positions()) {
-            byte[] array = memory.apply(unitLength);
-            units[slot] = UnitBuffer.of(array);
-            bytes[slot] = ByteBuffer.wrap(array, 0, unitLength);
+            bytes[slot] = memory.lease(unitLength, true);
+            units[slot] = new UnitBuffer(bytes(slot));
         }
         coder.reconstruct(units, present, missing, unitLength);
     }

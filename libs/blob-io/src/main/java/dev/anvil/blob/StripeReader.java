@@ -3,6 +3,8 @@ package dev.anvil.blob;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.SlotSet;
 import dev.anvil.model.BlobLayout;
+import dev.anvil.runtime.background.SingleConsumerQueue;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,15 +95,17 @@ final class StripeReader implements AutoCloseable {
         return collect(next++);
     }
 
-    /** Returns an array that is valid as long as the current stripe. */
-    private byte[] lease(int length) {
-        byte[] array = context.buffers().acquire(length);
-        pooled.add(PooledBytes.of(array, length, context.buffers()));
-        return array;
+    private ByteBuffer lease(int length, boolean forSocket) {
+        BufferPool buffers = context.buffers();
+        pooled.add(
+                forSocket
+                        ? buffers.acquireForSocket(length)
+                        : PooledBytes.of(buffers.acquire(length), length, buffers));
+        return pooled.getLast().view();
     }
 
     private void start(ShardSource source, int stripe) {
-        source.start(stripe, end - stripe);
+        source.start(stripe, end - stripe, stripes.unitLength(stripe));
     }
 
     /**

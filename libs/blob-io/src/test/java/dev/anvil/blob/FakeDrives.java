@@ -46,6 +46,7 @@ final class FakeDrives implements DrivesClient {
         volatile boolean suspect;
         volatile boolean slow;
         volatile boolean rotating;
+        volatile Distance distance = Distance.OTHER_ZONE;
         volatile int node;
         volatile int reads;
         volatile int largestCredit;
@@ -97,6 +98,11 @@ final class FakeDrives implements DrivesClient {
     @Override
     public boolean isSlow(DriveId drive) {
         return get(drive).slow;
+    }
+
+    @Override
+    public Distance distanceTo(DriveId drive) {
+        return get(drive).distance;
     }
 
     @Override

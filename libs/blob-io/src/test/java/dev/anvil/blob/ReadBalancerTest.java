@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -63,6 +64,42 @@ class ReadBalancerTest extends OnFakeDrives {
         readAtOnce(2, whole);
 
         assertThat(damages).extracting(ShardDamage::slot).containsOnly(4, 5);
+    }
+
+    @Test
+    void stripesAreReadFromTheNearestDrivesEvenIfTheyHaveParity() throws IOException {
+        six.forEach(drive -> drives.get(drive).rotating = false);
+        drives.get(six.get(5)).distance = Distance.OWN_NODE;
+        drives.get(six.get(4)).distance = Distance.OWN_ZONE;
+        drives.get(six.get(3)).distance = Distance.OWN_ZONE;
+
+        readAtOnce(1, whole);
+        assertThat(readsPerDrive()).containsExactly(1, 0, 0, 1, 1, 1);
+        assertThat(io.statistics().count(BlobIoStatistics.Event.DEGRADED_READ)).isZero();
+
+        // Decoding one unit would need three others.
+        readAtOnce(1, new ByteRange(0, 10));
+        assertThat(readsPerDrive()).containsExactly(2, 0, 0, 1, 1, 1);
+    }
+
+    @Test
+    void nearestCopyIsReadUntilItsDriveIsBusyOrFails() throws IOException {
+        ByteRange small = new ByteRange(0, 100);
+        blob = write(new RedundancyScheme(1, 2), six.subList(0, 3), Arrays.copyOf(body, 100));
+        drives.get(six.get(2)).distance = Distance.OWN_NODE;
+        drives.get(six.get(1)).distance = Distance.OWN_ZONE;
+
+        readAtOnce(2, small);
+        assertThat(readsPerDrive()).startsWith(0, 0, 2);
+
+        readAtOnce(12, small);
+        assertThat(readsPerDrive().subList(0, 3))
+                .allSatisfy(reads -> assertThat(reads).isBetween(2, 8));
+
+        List<Integer> before = readsPerDrive();
+        drives.get(six.get(2)).trouble = FakeDrives.Trouble.CORRUPT;
+        readAtOnce(1, small);
+        assertThat(readsPerDrive()).startsWith(before.get(0), before.get(1) + 1);
     }
 
     /** Each read starts the next one when it gets its first bytes. */

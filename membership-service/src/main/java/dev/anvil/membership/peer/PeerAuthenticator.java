@@ -11,7 +11,7 @@ import dev.anvil.libp2p.transport.QuicLimits;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
 import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.runtime.port.BoundedConnectionSet;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

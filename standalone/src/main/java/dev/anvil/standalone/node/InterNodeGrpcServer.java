@@ -1,6 +1,7 @@
 package dev.anvil.standalone.node;
 
 import com.google.protobuf.Empty;
+import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
@@ -9,6 +10,8 @@ import dev.anvil.runtime.port.CredentialCheckingNegotiator;
 import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.socket.SocketAcceptor;
+import dev.anvil.runtime.socket.SocketPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
@@ -48,6 +51,10 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     /** Excludes the health service, which every server has. */
     private static final String OWN_SERVICES = "anvil.";
 
+    /** Its callbacks only pass messages on, so a thread of their own would be a needless hop for each statement. */
+    private static final String TUNNEL_METHOD =
+            FailoverServiceGrpc.getConnectMethod().getFullMethodName();
+
     /** A virtual thread would wait behind the requests of a busy node, until the lease of the primary has expired. */
     private static final Executor STATUS_THREAD = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("catalogue-answers").factory());
@@ -58,6 +65,7 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     private final ServiceCredential credential;
     private volatile @Nullable Server server;
     private volatile @Nullable Server standIn;
+    private volatile Optional<SocketAcceptor> sockets = Optional.empty();
     private volatile boolean complete;
 
     public InterNodeGrpcServer(ServiceCredential credential) {
@@ -76,6 +84,15 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     public void add(BindableService service) {
         add(List.of(ServerInterceptors.intercept(
                 service, new CredentialServerInterceptor(credential, ClientFacingGrpcServices.NONE))));
+    }
+
+    /** Lets other nodes use sockets for long shards. */
+    public void add(SocketAcceptor acceptor) {
+        sockets = Optional.of(acceptor);
+    }
+
+    public Optional<SocketAcceptor> sockets() {
+        return sockets;
     }
 
     /** Answers the method with this full name on a thread that serves no requests. It must not block. */
@@ -125,8 +142,8 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     }
 
     private Server listen(HostPort address, ClusterTls tls) throws IOException {
-        return start(
-                NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()), credentials(tls)));
+        return start(SocketPort.useDetachableChannels(NettyServerBuilder.forAddress(
+                new InetSocketAddress(address.host(), address.port()), credentials(tls))));
     }
 
     private Server start(NettyServerBuilder builder) throws IOException {
@@ -145,9 +162,11 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     }
 
     private Executor executorOf(ServerCall<?, ?> call, Metadata unused) {
-        return statusMethods.contains(call.getMethodDescriptor().getFullMethodName())
-                ? STATUS_THREAD
-                : Thread::startVirtualThread;
+        String method = call.getMethodDescriptor().getFullMethodName();
+        if (method.equals(TUNNEL_METHOD)) {
+            return Runnable::run;
+        }
+        return statusMethods.contains(method) ? STATUS_THREAD : Thread::startVirtualThread;
     }
 
     private static ServerMethodDefinition<Empty, Empty> starting(String method) {
@@ -170,7 +189,10 @@ public final class InterNodeGrpcServer implements AutoCloseable {
                 .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
                 .build();
         return CredentialCheckingNegotiator.addTo(
-                certificates, credential, new UnverifiedConnectionLimiter(MAX_UNVERIFIED_CONNECTIONS));
+                certificates,
+                credential,
+                new UnverifiedConnectionLimiter(MAX_UNVERIFIED_CONNECTIONS),
+                Optional.of(new SocketPort(this::sockets, Optional.of(tls))));
     }
 
     /** Completes calls in progress. */

@@ -18,6 +18,7 @@ import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.socket.SocketAcceptor;
 import dev.anvil.runtime.tls.CertificateRenewal;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.database.DatabaseWiring;
@@ -133,6 +134,7 @@ record ServiceBeans(
                         () -> new InterNodePort(
                                 network.tls().orElseThrow(),
                                 network.server()::accept,
+                                network.server()::sockets,
                                 network.server()::releaseGatewayPort));
             }
             Invitations invitations = new Invitations(settings.folder());
@@ -156,6 +158,7 @@ record ServiceBeans(
             @Override
             public void onApplicationEvent(GrpcServerStartedEvent event) {
                 network.server().add(event.getServer().getImmutableServices());
+                context.getBeanProvider(SocketAcceptor.class).ifAvailable(network.server()::add);
             }
         });
     }

@@ -23,15 +23,15 @@ class DriveConfiguration {
         return MissingMountDetector.OF_THIS_MACHINE;
     }
 
-    /** For direct I/O, and for shards that are being read. */
+    /** For direct I/O, for shards that are being read, and for sockets. */
     @Bean
     MemoryAccount driveBuffers(MemoryBudget memory) {
-        return memory.openShare("drive-buffers", MemoryArea.DIRECT, 26);
+        return memory.openShare("drive-buffers", MemoryArea.DIRECT, 24);
     }
 
     @Bean
     RunBuffers runBuffers(MemoryBudget memory) {
-        MemoryAccount account = memory.openShare("write-runs", MemoryArea.DIRECT, 38);
+        MemoryAccount account = memory.openShare("write-runs", MemoryArea.DIRECT, 36);
         RunBuffers buffers = new RunBuffers(account.maxBytes());
         account.countOutside(buffers::usedBytes);
         account.whenIdle(buffers::dropUnused);

@@ -2,6 +2,7 @@ package dev.anvil.storage.rpc;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
+import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.runtime.message.PreverifiedInProcessStream;
 import dev.anvil.storage.engine.UnitData;
 import dev.anvil.storage.v1.ShardUnit;
@@ -61,14 +62,14 @@ final class OutgoingShardUnitMarshaller implements MethodDescriptor.Marshaller<O
 
         private final ByteBuffer head;
         private final ByteBuffer data;
-        private final ReadBufferPool.PooledBuffer pooledBuffer;
+        private final DirectBufferPool.PooledBuffer pooledBuffer;
         private boolean closed;
 
-        UnitStream(byte[] head, ByteBuffer data, ReadBufferPool.PooledBuffer pooledBuffer) {
+        UnitStream(byte[] head, ByteBuffer data, DirectBufferPool.PooledBuffer pooledBuffer) {
             this(ByteBuffer.wrap(head), data.duplicate(), pooledBuffer);
         }
 
-        private UnitStream(ByteBuffer head, ByteBuffer data, ReadBufferPool.PooledBuffer pooledBuffer) {
+        private UnitStream(ByteBuffer head, ByteBuffer data, DirectBufferPool.PooledBuffer pooledBuffer) {
             this.head = head;
             this.data = data;
             this.pooledBuffer = pooledBuffer;

@@ -1,6 +1,8 @@
 package dev.anvil.storage.rpc;
 
+import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.socket.SocketAcceptor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -9,7 +11,13 @@ import org.springframework.context.annotation.Configuration;
 class ShardRpcConfiguration {
     /** Gateways in the same process keep the buffers until the data is sent to their clients. */
     @Bean
-    ReadBufferPool readBuffers(MemoryAccount driveBuffers) {
-        return new ReadBufferPool(driveBuffers);
+    DirectBufferPool readBuffers(MemoryAccount driveBuffers) {
+        return new DirectBufferPool(driveBuffers);
+    }
+
+    /** With this bean, the port of the service accepts sockets. */
+    @Bean
+    SocketAcceptor socketAcceptor(ShardSocketServer server) {
+        return server.acceptor();
     }
 }

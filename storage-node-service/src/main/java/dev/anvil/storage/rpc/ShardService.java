@@ -5,15 +5,14 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardSummary;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.UrgencyHeader;
-import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
+import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.storage.drive.DriveChanges;
 import dev.anvil.storage.drive.LocalDrive;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.SealedShard;
-import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.v1.CheckShardsRequest;
 import dev.anvil.storage.v1.CheckShardsResponse;
 import dev.anvil.storage.v1.CloseDriveRequest;
@@ -48,7 +47,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -65,9 +63,9 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private final LocalDrives drives;
     private final DriveChanges changes;
     private final WriteStreams writes;
-    private final ReadBufferPool buffers;
+    private final DirectBufferPool buffers;
 
-    ShardService(LocalDrives drives, DriveChanges changes, WriteStreams writes, ReadBufferPool buffers) {
+    ShardService(LocalDrives drives, DriveChanges changes, WriteStreams writes, DirectBufferPool buffers) {
         this.drives = drives;
         this.changes = changes;
         this.writes = writes;
@@ -98,26 +96,11 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
 
     private void read(ReadShardRequest request, StreamObserver<OutgoingShardUnit> out) {
         handle(out, () -> {
-            Drive drive = drive(request.getDriveId());
-            IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
-            ShardId shard = IdProtoConverter.shard(request.getShardId());
-            int first = request.getFirstStripe();
-            // Reading the only unit of a small shard checks that it exists, which saves a lookup.
-            int count = first == 0 && request.getStripes() == 1 ? 1 : checkedCount(request, shard, drive.units(shard));
+            UnitCursor units = new UnitCursor(drives, request, UrgencyHeader.current(), buffers);
             ServerCallStreamObserver<OutgoingShardUnit> call = (ServerCallStreamObserver<OutgoingShardUnit>) out;
             call.setOnCancelHandler(() -> {});
-            call.setOnReadyHandler(new ReadStream(drive, shard, first, first + count, call, buffers));
+            call.setOnReadyHandler(new ReadStream(units, call));
         });
-    }
-
-    private static int checkedCount(ReadShardRequest request, ShardId shard, int units) {
-        int first = request.getFirstStripe();
-        int count = request.getStripes() == 0 ? units - first : request.getStripes();
-        if (first < 0 || count < 0 || first > units - count) {
-            throw ServiceFailure.invalid("shard " + shard + " has " + units + " units; requested were " + count
-                    + " from unit " + first + " on");
-        }
-        return count;
     }
 
     @Override
@@ -305,13 +288,8 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private static void handle(StreamObserver<?> out, Runnable work) {
         try {
             work.run();
-        } catch (StorageFailure e) {
-            out.onError(GrpcStatusConverter.toStatus(StorageFailureMapping.status(e)));
-        } catch (CompletionException e) {
-            out.onError(GrpcStatusConverter.toStatus(
-                    e.getCause() instanceof StorageFailure failure ? StorageFailureMapping.status(failure) : e));
         } catch (RuntimeException e) {
-            out.onError(GrpcStatusConverter.toStatus(e));
+            out.onError(StorageFailureMapping.toStatus(e));
         }
     }
 

@@ -1,12 +1,15 @@
 package dev.anvil.storage.rpc;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.v1.Failed;
 import dev.anvil.storage.v1.ShardFailure;
+import io.grpc.StatusException;
+import java.util.concurrent.CompletionException;
 
 /** Converts failures of the engine to messages in a stream, or to the status of a call. */
 final class StorageFailureMapping {
@@ -17,6 +20,11 @@ final class StorageFailureMapping {
                 .setFailure(codeOf(failure))
                 .setMessage(failure.message())
                 .build();
+    }
+
+    static StatusException toStatus(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return GrpcStatusConverter.toStatus(cause instanceof StorageFailure known ? status(known) : failure);
     }
 
     /** The reason in the status is the code of the contract. */

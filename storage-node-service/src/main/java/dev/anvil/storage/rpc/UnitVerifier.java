@@ -3,6 +3,7 @@ package dev.anvil.storage.rpc;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.v1.VerifyUnitsRequest.Range;
@@ -16,9 +17,9 @@ final class UnitVerifier {
     private static final int MAX_UNITS = 1_000;
 
     private final Drive drive;
-    private final ReadBufferPool buffers;
+    private final DirectBufferPool buffers;
 
-    UnitVerifier(Drive drive, ReadBufferPool buffers) {
+    UnitVerifier(Drive drive, DirectBufferPool buffers) {
         this.drive = drive;
         this.buffers = buffers;
     }
@@ -56,8 +57,8 @@ final class UnitVerifier {
             throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "CANCELLED", "the caller no longer waits");
         }
         try (var _ = drive.budget().use(Urgency.BACKGROUND);
-                ReadBufferPool.PooledBuffer buffer = buffers.newBuffer()) {
-            var _ = drive.readUncached(shard, stripe, buffer);
+                DirectBufferPool.PooledBuffer buffer = buffers.newBuffer()) {
+            var _ = drive.readUncached(shard, stripe, buffer::take);
             return true;
         } catch (StorageFailure.ShardCorrupt _) {
             return false;

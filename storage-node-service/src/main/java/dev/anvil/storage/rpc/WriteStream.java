@@ -3,8 +3,6 @@ package dev.anvil.storage.rpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
-import dev.anvil.runtime.channel.UrgencyHeader;
-import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.Drive;
@@ -34,7 +32,7 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
 
     private final LocalDrives drives;
     private final WriteResponseSender responses;
-    private final Urgency urgency = UrgencyHeader.current();
+    private final Urgency urgency;
     private @Nullable DriveId drive;
 
     /**
@@ -50,7 +48,8 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
 
     private boolean closed;
 
-    WriteStream(LocalDrives drives, StreamObserver<WriteAnswer> out) {
+    WriteStream(LocalDrives drives, StreamObserver<WriteAnswer> out, Urgency urgency) {
+        this.urgency = urgency;
         this.drives = drives;
         this.responses = new WriteResponseSender(out);
     }
@@ -67,13 +66,10 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
             if (!closed) {
                 handle(driveOf(frame), frame);
             }
-        } catch (StorageFailure e) {
-            dropOpenShards();
-            responses.fail(GrpcStatusConverter.toStatus(StorageFailureMapping.status(e)));
         } catch (RuntimeException e) {
-            // This failure concerns the whole stream: an unknown drive or a violation of the protocol.
+            // This failure concerns the whole stream: a foreign or unknown drive, or a violation of the protocol.
             dropOpenShards();
-            responses.fail(GrpcStatusConverter.toStatus(e));
+            responses.fail(StorageFailureMapping.toStatus(e));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.storage.rpc;
 
+import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.v1.WriteAnswer;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -25,7 +26,7 @@ final class WriteStreams implements ApplicationListener<GrpcServerShutdownEvent>
     }
 
     StreamObserver<IncomingFrame> open(StreamObserver<WriteAnswer> out) {
-        WriteStream session = new WriteStream(drives, out);
+        WriteStream session = new WriteStream(drives, out, UrgencyHeader.current());
         open.add(session);
         if (out instanceof ServerCallStreamObserver<WriteAnswer> call) {
             call.setOnCloseHandler(() -> open.remove(session));

@@ -2,6 +2,7 @@ package dev.anvil.storage.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.storage.engine.UnitData;
@@ -20,12 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OutgoingShardUnitMarshallerTest {
-    private final ReadBufferPool buffers =
-            new ReadBufferPool(new MemoryBudget(1 << 30, 1 << 30).open("read-buffers", MemoryArea.DIRECT, 48 << 20));
+    private final DirectBufferPool buffers =
+            new DirectBufferPool(new MemoryBudget(1 << 30, 1 << 30).open("read-buffers", MemoryArea.DIRECT, 48 << 20));
     private final OutgoingShardUnitMarshaller marshaller = new OutgoingShardUnitMarshaller();
 
     private OutgoingShardUnit unit(int stripe, byte[] bytes) {
-        ReadBufferPool.PooledBuffer pooledBuffer = buffers.newBuffer();
+        DirectBufferPool.PooledBuffer pooledBuffer = buffers.newBuffer();
         ByteBuffer buffer = pooledBuffer.take(bytes.length).put(bytes).flip();
         return new OutgoingShardUnit(UnitData.of(stripe, buffer), pooledBuffer);
     }

@@ -130,7 +130,9 @@ final class HotKeys implements AutoCloseable {
 
         /** Small objects are stored as copies, larger ones with parity. */
         private void put(String key, @Nullable String expected) {
-            byte[] content = RandomBytes.of(random.nextLong(), random.nextInt(4) == 0 ? 70_000 : 100);
+            // The shards of the largest use sockets.
+            int large = random.nextBoolean() ? 70_000 : 300_000;
+            byte[] content = RandomBytes.of(random.nextLong(), random.nextInt(4) == 0 ? large : 100);
             write("PUT", key, expected, DigestUtils.md5DigestAsHex(content), content);
         }
 

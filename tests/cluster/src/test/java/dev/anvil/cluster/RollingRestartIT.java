@@ -64,6 +64,8 @@ class RollingRestartIT {
         for (int i = 0; i < NODES; i++) {
             ClusterNode node = new ClusterNode(folder.resolve("node-" + (i + 1)), environment, "--drives", "1");
             node.set("ANVIL_ZONE", ZONES.get(i % ZONES.size()));
+            // Of the two gateways behind the proxy, one uses only gRPC.
+            node.set("ANVIL_SHARD_SOCKETS", String.valueOf(i != 1));
             nodes.add(node.of(upgrade.from()));
         }
         String all = nodes.stream().map(ClusterNode::clusterAddress).collect(Collectors.joining(","));
@@ -166,7 +168,7 @@ class RollingRestartIT {
         assertThat(s3.getObjectAsBytes(b -> b.bucket(BUCKET).key("read")).asByteArray())
                 .isEqualTo(RandomBytes.of(3, 300_000));
         String key = "written-" + client + "-" + round;
-        byte[] bytes = RandomBytes.of(key.hashCode(), 100_000);
+        byte[] bytes = RandomBytes.of(key.hashCode(), round % 2 == 0 ? 100_000 : 400_000);
         s3.putObject(b -> b.bucket(BUCKET).key(key), RequestBody.fromBytes(bytes));
         assertThat(s3.getObjectAsBytes(b -> b.bucket(BUCKET).key(key)).asByteArray())
                 .isEqualTo(bytes);

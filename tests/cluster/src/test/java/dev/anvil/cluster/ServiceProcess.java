@@ -45,6 +45,8 @@ final class ServiceProcess {
         this.ports = ports;
         this.log = folder.resolve(name + ".log");
         environment.putAll(kind.settings(ports, folder.resolve(name)));
+        // So every fault meets both ways of long shards.
+        environment.put("ANVIL_SHARD_SOCKETS", String.valueOf(number == 1));
     }
 
     ServiceProcess set(Map<String, String> variables) {

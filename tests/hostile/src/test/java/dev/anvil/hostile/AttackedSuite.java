@@ -163,7 +163,7 @@ record AttackedSuite(
             for (String name : List.of("TLS_KEY", "CLUSTER_TLS_KEY")) {
                 settings.put("ANVIL_" + name, SuiteCertificate.KEY.toString());
             }
-            // The ports of the services use the JDK's TLS, as those of separate services do.
+            // The ports of the services use the JDK's TLS, as on a system without BoringSSL.
             settings.merge("ANVIL_JAVA_OPTS", " -Dio.netty.handler.ssl.noOpenSsl=true", String::concat);
         }
         return settings;

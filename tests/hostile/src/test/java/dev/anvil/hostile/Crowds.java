@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Latency;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.net.URI;
@@ -39,6 +41,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
  * An instance with 2 GiB serves thousands of honest clients, and its account covers the heap that they use. These
  * crowds are the same with and without a proxy.
  */
+@RunsIn(Level.CROWDS)
 @SuppressWarnings("NullAway.Init") // The subclasses set the static fields before each way to the gateway.
 abstract class Crowds {
     static final String OK = "HTTP/1.1 200";

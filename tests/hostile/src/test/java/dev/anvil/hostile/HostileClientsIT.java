@@ -46,6 +46,7 @@ class HostileClientsIT {
     private static final Set<Scenario> BESIDE_THE_PROXY = Set.of(
             Scenario.GOSSIP_DATAGRAMS,
             Scenario.OPEN_INTERNAL_CALLS,
+            Scenario.SHARD_SOCKETS,
             Scenario.CONSOLE_FORMS,
             Scenario.PREVIEWS,
             Scenario.UNREAD_ZIP_FILES,

@@ -91,6 +91,10 @@ enum Scenario {
             "grpc anvil.storage.v1.*",
             "grpc anvil.rotation.v1.*",
             "grpc anvil.membership.v1.*"),
+    SHARD_SOCKETS(
+            ANONYMOUS,
+            "sockets for long shards without the cluster secret",
+            (target, _) -> new ShardSocketProbes(target)),
 
     // Bodies of requests.
     SLOW_FORM_UPLOADS(

@@ -13,8 +13,10 @@ import java.util.function.Supplier;
 public final class MembershipDriveAddresses implements DriveAddresses {
     private final Supplier<ClusterView> view;
     private final PlacementViewSource placement;
+    private final String ownZone;
 
-    public MembershipDriveAddresses(Supplier<ClusterView> view, PlacementViewSource placement) {
+    public MembershipDriveAddresses(Supplier<ClusterView> view, PlacementViewSource placement, String ownZone) {
+        this.ownZone = ownZone;
         this.view = view;
         this.placement = placement;
     }
@@ -33,6 +35,12 @@ public final class MembershipDriveAddresses implements DriveAddresses {
     @Override
     public boolean isSlow(DriveId drive) {
         return view.get().isSlow(drive);
+    }
+
+    @Override
+    public boolean isInOwnZone(DriveId drive) {
+        NodeView node = view.get().nodesByDrive().get(drive);
+        return !ownZone.isEmpty() && node != null && node.zone().equals(ownZone);
     }
 
     @Override

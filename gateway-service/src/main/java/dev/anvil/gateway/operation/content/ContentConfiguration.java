@@ -7,6 +7,7 @@ import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.peer.GrpcDrivesClient;
+import dev.anvil.blob.peer.ShardSockets;
 import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.gateway.backend.cluster.MembershipDriveAddresses;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
@@ -34,9 +35,15 @@ class ContentConfiguration {
     private static final int MAX_KEPT_BUFFERS_PERCENT = 20;
 
     @Bean
-    BufferPool bufferPool(MemoryBudget memory) {
+    ShardSockets shardSockets(ServiceChannelFactory channels, MemoryBudget memory, ContentSettings settings) {
+        return new ShardSockets(
+                channels, memory.openShare("shard-sockets", MemoryArea.DIRECT, 7), settings.shardSockets());
+    }
+
+    @Bean
+    BufferPool bufferPool(MemoryBudget memory, ShardSockets sockets) {
         long maxBytes = memory.share(MemoryArea.HEAP, MAX_KEPT_BUFFERS_PERCENT);
-        BufferPool pool = new BufferPool(maxBytes);
+        BufferPool pool = new BufferPool(maxBytes, sockets.buffers());
         var _ = memory.openBorrowing("idle-shard-buffers", maxBytes, pool::keptBytes, pool::limitTo);
         return pool;
     }
@@ -47,12 +54,15 @@ class ContentConfiguration {
             MembershipLink membership,
             PlacementViewSource placement,
             BufferPool buffers,
+            ShardSockets sockets,
+            ContentSettings settings,
             Supplier<Optional<CatalogueStamp>> catalogueStamp) {
         return new GrpcDrivesClient(
                 channels,
-                new MembershipDriveAddresses(membership::current, placement),
+                new MembershipDriveAddresses(membership::current, placement, settings.zone()),
                 BlobIoSettings.DEFAULT,
                 buffers,
+                sockets,
                 catalogueStamp);
     }
 

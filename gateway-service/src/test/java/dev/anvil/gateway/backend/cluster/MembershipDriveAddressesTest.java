@@ -52,6 +52,6 @@ final class MembershipDriveAddressesTest {
         ClusterView view = ClusterView.of(1, false, List.of(node));
         MembershipPlacementViewSource placement = new MembershipPlacementViewSource();
         placement.accept(view);
-        return new MembershipDriveAddresses(() -> view, placement);
+        return new MembershipDriveAddresses(() -> view, placement, "");
     }
 }

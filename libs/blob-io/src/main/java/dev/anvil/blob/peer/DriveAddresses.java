@@ -32,6 +32,10 @@ public interface DriveAddresses {
         return false;
     }
 
+    default boolean isInOwnZone(DriveId drive) {
+        return false;
+    }
+
     default boolean isRotating(DriveId drive) {
         return false;
     }

@@ -1,11 +1,13 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
+import dev.anvil.blob.ShardWriter;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -16,6 +18,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DeleteShardsRequest;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.ShardServiceGrpc;
+import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
@@ -31,7 +34,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to one drive: a write stream, which is reopened after a failure, and reads. */
+/** The connection to one drive: a write stream, which is reopened after a failure, reads and sockets. */
 final class DriveConnection {
     /** The protocol's limit for one call. */
     private static final int MAX_DELETES = 1000;
@@ -39,11 +42,17 @@ final class DriveConnection {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final long RECONNECT_NANOS = Duration.ofMillis(500).toNanos();
 
+    /** A read of this many units gains more from a socket than it loses by waiting for a new one. */
+    private static final int UNITS_WORTH_WAITING = 16;
+
     private final DriveId drive;
     private final HostPort address;
     private final ManagedChannel channel;
     private final Channel calls;
+    private final Urgency urgency;
     private final DriveMethodDescriptors methods;
+    private final ShardSockets sockets;
+    private final BufferPool buffers;
     private final Supplier<Optional<CatalogueStamp>> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
     private final ReentrantLock lock = new ReentrantLock();
@@ -56,18 +65,27 @@ final class DriveConnection {
             ManagedChannel channel,
             Urgency urgency,
             DriveMethodDescriptors methods,
+            ShardSockets sockets,
+            BufferPool buffers,
             Supplier<Optional<CatalogueStamp>> catalogue) {
         this.drive = drive;
         this.address = address;
         this.channel = channel;
         this.calls = UrgencyHeader.attach(urgency, channel);
+        this.urgency = urgency;
         this.methods = methods;
+        this.sockets = sockets;
+        this.buffers = buffers;
         this.catalogue = catalogue;
         this.circuitBreaker = new DriveCircuitBreaker(drive, address);
     }
 
     HostPort address() {
         return address;
+    }
+
+    boolean isLocal() {
+        return methods.local();
     }
 
     boolean isLikelyReachable() {
@@ -95,11 +113,40 @@ final class DriveConnection {
         circuitBreaker.resetFailures();
     }
 
-    /** The write stream, ready to accept a unit. */
-    DriveWriteStream writeStream(Duration timeout, Patience patience) {
+    /**
+     * The write stream must be ready even if the shard will not use it, so that a write learns of an unreachable drive
+     * before it has consumed its content.
+     */
+    ShardWriter write(ShardId shard, Duration openTimeout, Duration timeout, Patience patience) {
         DriveWriteStream current = openStream();
-        current.awaitReady(timeout, patience);
-        return current;
+        current.awaitReady(openTimeout, patience);
+        Optional<CatalogueStamp> stamp = catalogue.get();
+        return new RoutingShardWriter((unitBytes, unitsFollow) -> socketFor(unitBytes, unitsFollow)
+                .map(socket -> write(socket, shard, stamp, timeout, patience))
+                .orElseGet(() -> new GrpcShardWriter(current, shard, timeout, patience)));
+    }
+
+    private ShardWriter write(
+            ShardSocket socket, ShardId shard, Optional<CatalogueStamp> stamp, Duration timeout, Patience patience) {
+        SocketShardWriter writer = new SocketShardWriter(socket, drive, buffers, timeout, patience, failure -> {
+            if (failure.failure() == ShardFailure.DRIVE_FAILED) {
+                circuitBreaker.onWriteRefused();
+            }
+        });
+        writer.start(
+                WriteFrame.newBuilder()
+                        .setDriveId(drive.toString())
+                        .setShardId(UuidBytes.of(shard.value()))
+                        .setCatalogue(StampProtoConverter.message(stamp))
+                        .build(),
+                urgency);
+        return writer;
+    }
+
+    private Optional<ShardSocket> socketFor(int unitBytes, boolean worthWaiting) {
+        return isLocal() || unitBytes < ShardSockets.MIN_SHARD_BYTES
+                ? Optional.empty()
+                : sockets.take(address, worthWaiting, () -> !isNodeSilent());
     }
 
     private DriveWriteStream openStream() {
@@ -135,7 +182,14 @@ final class DriveConnection {
 
     ShardRead read(ShardUnitRange range, ShardRead.Listener listener) {
         resetBackoff();
-        GrpcShardRead read = new GrpcShardRead(drive, range, catalogue.get(), listener, circuitBreaker);
+        Optional<CatalogueStamp> stamp = catalogue.get();
+        Optional<ShardSocket> socket = socketFor(range.unitBytes(), range.stripes() >= UNITS_WORTH_WAITING);
+        if (socket.isPresent()) {
+            SocketShardRead read = new SocketShardRead(socket.get(), range, listener, buffers);
+            read.start(GrpcShardRead.request(range, stamp), urgency);
+            return read;
+        }
+        GrpcShardRead read = new GrpcShardRead(drive, range, stamp, listener, circuitBreaker);
         read.start(calls.newCall(methods.readShard(), CallOptions.DEFAULT));
         return read;
     }

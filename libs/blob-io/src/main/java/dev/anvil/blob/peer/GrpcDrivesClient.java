@@ -2,6 +2,7 @@ package dev.anvil.blob.peer;
 
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
+import dev.anvil.blob.Distance;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
@@ -30,6 +31,8 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final DriveAddresses addresses;
     private final DriveMethodDescriptors remoteMethods;
     private final DriveMethodDescriptors localMethods;
+    private final ShardSockets sockets;
+    private final BufferPool buffers;
     private final Duration writeTimeout;
     private final Supplier<Optional<CatalogueStamp>> catalogue;
     private final Map<DriveId, DriveConnection> links = new ConcurrentHashMap<>();
@@ -49,9 +52,12 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
             DriveAddresses addresses,
             BlobIoSettings settings,
             BufferPool buffers,
+            ShardSockets sockets,
             Supplier<Optional<CatalogueStamp>> catalogue) {
         this.channels = channels;
         this.addresses = addresses;
+        this.sockets = sockets;
+        this.buffers = buffers;
         this.catalogue = catalogue;
         this.writeTimeout = settings.writeTimeout();
         this.remoteMethods = DriveMethodDescriptors.of(buffers, false);
@@ -62,6 +68,8 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private GrpcDrivesClient(GrpcDrivesClient parent, Urgency urgency) {
         this.channels = parent.channels;
         this.addresses = parent.addresses;
+        this.sockets = parent.sockets;
+        this.buffers = parent.buffers;
         this.catalogue = parent.catalogue;
         this.writeTimeout = parent.writeTimeout;
         this.remoteMethods = parent.remoteMethods;
@@ -82,6 +90,16 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     @Override
     public boolean isRotating(DriveId drive) {
         return addresses.isRotating(drive);
+    }
+
+    @Override
+    public Distance distanceTo(DriveId drive) {
+        Optional<HostPort> address = addresses.addressOf(drive);
+        // The connection remembers the slow search for a local address, and does not connect before its first call.
+        if (address.isPresent() && link(drive, address.get()).isLocal()) {
+            return Distance.OWN_NODE;
+        }
+        return addresses.isInOwnZone(drive) ? Distance.OWN_ZONE : Distance.OTHER_ZONE;
     }
 
     @Override
@@ -123,7 +141,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
 
     @Override
     public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
-        return new GrpcShardWriter(link(drive).writeStream(timeout, patience), shard, writeTimeout, patience);
+        return link(drive).write(shard, timeout, writeTimeout, patience);
     }
 
     @Override
@@ -146,6 +164,10 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
                 .addressOf(drive)
                 .orElseThrow(() ->
                         new ShardException(ShardFailure.UNREACHABLE, "drive " + drive + " belongs to no known node"));
+        return link(drive, address);
+    }
+
+    private DriveConnection link(DriveId drive, HostPort address) {
         DriveConnection known = links.get(drive);
         if (known != null && known.address().equals(address)) {
             return known;
@@ -159,7 +181,8 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
                 old.close();
             }
             DriveMethodDescriptors methods = channels.isLocal(address) ? localMethods : remoteMethods;
-            return new DriveConnection(drive, address, channels.openForData(address), urgency, methods, catalogue);
+            return new DriveConnection(
+                    drive, address, channels.openForData(address), urgency, methods, sockets, buffers, catalogue);
         });
     }
 

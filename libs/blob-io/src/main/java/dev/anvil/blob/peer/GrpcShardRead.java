@@ -50,14 +50,18 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
     void start(ClientCall<ReadShardRequest, IncomingShardUnit> newCall) {
         call = newCall;
         newCall.start(this, new Metadata());
-        newCall.sendMessage(ReadShardRequest.newBuilder()
-                .setDriveId(drive.toString())
+        newCall.sendMessage(request(range, catalogue));
+        newCall.halfClose();
+    }
+
+    static ReadShardRequest request(ShardUnitRange range, Optional<CatalogueStamp> catalogue) {
+        return ReadShardRequest.newBuilder()
+                .setDriveId(range.shard().drive().toString())
                 .setShardId(UuidBytes.of(range.shard().shard().value()))
                 .setFirstStripe(range.firstStripe())
                 .setStripes(range.stripes())
                 .setCatalogue(StampProtoConverter.message(catalogue))
-                .build());
-        newCall.halfClose();
+                .build();
     }
 
     @Override
@@ -79,18 +83,12 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
 
     @Override
     public void onMessage(IncomingShardUnit unit) {
+        Optional<ShardException> defect = unit.defect(range, nextStripe);
         if (finished) {
             unit.bytes().release();
-        } else if (unit.stripe() != nextStripe) {
+        } else if (defect.isPresent()) {
             unit.bytes().release();
-            abort(new ShardException(
-                    ShardFailure.OUT_OF_ORDER,
-                    "drive " + drive + " sent stripe " + unit.stripe() + " instead of " + nextStripe));
-        } else if (!unit.isIntact()) {
-            unit.bytes().release();
-            abort(new ShardException(
-                    ShardFailure.CORRUPT,
-                    "stripe " + unit.stripe() + " of shard " + range.shard() + " was received with a wrong checksum"));
+            abort(defect.get());
         } else {
             nextStripe++;
             finished = nextStripe == range.firstStripe() + range.stripes();

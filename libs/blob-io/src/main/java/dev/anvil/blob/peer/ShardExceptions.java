@@ -3,9 +3,12 @@ package dev.anvil.blob.peer;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.v1.Failed;
+import dev.anvil.storage.v1.SocketStatus;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,17 @@ final class ShardExceptions {
         return new ShardException(
                 failure(status, trailers == null ? null : trailers.get(REASON)),
                 "drive " + drive + ": " + status.getCode() + (description == null ? "" : ", " + description));
+    }
+
+    static ShardException of(DriveId drive, SocketStatus status) {
+        Metadata trailers = new Metadata();
+        trailers.put(REASON, status.getReason());
+        return of(drive, Status.fromCodeValue(status.getCode()).withDescription(status.getDescription()), trailers);
+    }
+
+    static ShardException of(DriveId drive, IOException broken) {
+        return new ShardException(
+                ShardFailure.UNREACHABLE, "drive " + drive + ": " + FailureMessage.of(broken), broken);
     }
 
     private static Optional<ShardFailure> named(String reason) {

@@ -30,6 +30,8 @@ import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -77,11 +79,17 @@ final class GrpcDrivesClientIT {
     private final Map<DriveId, HostPort> addresses = new ConcurrentHashMap<>();
     private final Set<DriveId> suspects = ConcurrentHashMap.newKeySet();
     private final BufferPool buffers = new BufferPool(32L << 20);
+    private final ServiceChannelFactory channels = new ServiceChannelFactory(
+            new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+            new InProcessServers(),
+            Optional.empty());
+
+    /** These nodes accept no sockets, so every test also shows that gRPC takes over. */
+    private final ShardSockets sockets = new ShardSockets(
+            channels, new MemoryBudget(1 << 30, 1 << 30).open("sockets", MemoryArea.DIRECT, 32 << 20), true);
+
     private final GrpcDrivesClient drives = new GrpcDrivesClient(
-            new ServiceChannelFactory(
-                    new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
-                    new InProcessServers(),
-                    Optional.empty()),
+            channels,
             new DriveAddresses() {
                 @Override
                 public Optional<HostPort> addressOf(DriveId drive) {
@@ -95,6 +103,7 @@ final class GrpcDrivesClientIT {
             },
             BlobIoSettings.DEFAULT,
             buffers,
+            sockets,
             () -> Optional.of(STAMP));
     private final BlobIo io = io(BlobIoSettings.DEFAULT);
     private final List<ShardDamage> damages = new ArrayList<>();
@@ -113,6 +122,7 @@ final class GrpcDrivesClientIT {
     @AfterEach
     void stop() {
         drives.close();
+        sockets.close();
         nodes.values().forEach(MemoryNode::close);
     }
 
@@ -373,14 +383,7 @@ final class GrpcDrivesClientIT {
             }
         };
         try (GrpcDrivesClient seen = new GrpcDrivesClient(
-                new ServiceChannelFactory(
-                        new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
-                        new InProcessServers(),
-                        Optional.empty()),
-                withoutTheFirst,
-                BlobIoSettings.DEFAULT,
-                buffers,
-                () -> Optional.of(STAMP))) {
+                channels, withoutTheFirst, BlobIoSettings.DEFAULT, buffers, sockets, () -> Optional.of(STAMP))) {
             assertThat(ids).filteredOn(seen::isLikelyReachable).containsExactlyElementsOf(ids.subList(1, 6));
         }
     }

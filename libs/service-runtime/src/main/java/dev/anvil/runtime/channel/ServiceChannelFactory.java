@@ -2,8 +2,10 @@ package dev.anvil.runtime.channel;
 
 import dev.anvil.runtime.credential.CredentialClientInterceptor;
 import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.runtime.request.RequestIdClientInterceptor;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.socket.ClusterSocket;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
@@ -12,6 +14,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +115,16 @@ public final class ServiceChannelFactory {
                         .flowControlWindow(DATA_FLOW_WINDOW_BYTES)
                         .directExecutor()
                         .build()));
+    }
+
+    /** Connects to the port of a service with the same TLS and secret as a channel. It may block for seconds. */
+    public ClusterSocket openSocket(HostPort address, DirectBufferPool buffers) throws IOException {
+        return ClusterSocket.connect(address, tls, credential, buffers);
+    }
+
+    /** Returns the proof of the cluster secret that a call would carry. */
+    public String proof() {
+        return credential.currentProof();
     }
 
     /**

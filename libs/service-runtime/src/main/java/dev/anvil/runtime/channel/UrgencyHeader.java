@@ -10,7 +10,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.stub.MetadataUtils;
-import java.util.stream.Stream;
 
 /** Carries the {@link Urgency} of a call to a storage node. A call without the header is made for a client. */
 public final class UrgencyHeader implements ServerInterceptor {
@@ -32,6 +31,16 @@ public final class UrgencyHeader implements ServerInterceptor {
         return CURRENT.get();
     }
 
+    /** An urgency of a later release counts as the lowest. */
+    public static Urgency parse(String name) {
+        for (Urgency known : Urgency.values()) {
+            if (known.name().equals(name)) {
+                return known;
+            }
+        }
+        return Urgency.BACKGROUND;
+    }
+
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
@@ -39,10 +48,6 @@ public final class UrgencyHeader implements ServerInterceptor {
         if (name == null) {
             return next.startCall(call, headers);
         }
-        Urgency urgency = Stream.of(Urgency.values())
-                .filter(known -> known.name().equals(name))
-                .findAny()
-                .orElse(Urgency.BACKGROUND);
-        return Contexts.interceptCall(Context.current().withValue(CURRENT, urgency), call, headers, next);
+        return Contexts.interceptCall(Context.current().withValue(CURRENT, parse(name)), call, headers, next);
     }
 }

@@ -1,6 +1,6 @@
 package dev.anvil.runtime.http;
 
-import dev.anvil.runtime.port.BoundedConnectionSet;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;

@@ -1,7 +1,7 @@
 package dev.anvil.runtime.http;
 
 import dev.anvil.runtime.http.ClientConnectionActivity.State;
-import dev.anvil.runtime.port.BoundedConnectionSet;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -67,6 +67,10 @@ public enum KnownMetric {
     BLOB_WRITES_REPEATED_TOTAL(GATEWAY, COUNTER, """
             Blobs that were written again, because drives failed, refused a shard or hung during the write"""),
     BLOB_DAMAGES_TOTAL(GATEWAY, COUNTER, "Shards that were not available to a read", "failure"),
+    SHARD_TRANSFERS_TOTAL(GATEWAY, COUNTER, """
+            Reads and writes of long shards on other nodes, by `socket` or by `grpc`""", "way"),
+    SHARD_SOCKETS_BLOCKED(GATEWAY, GAUGE, """
+            Storage nodes that answer gRPC, but accept no [sockets](../adr/0078-sockets-for-long-shards.md)"""),
     CACHE_LOOKUPS_TOTAL(GATEWAY, COUNTER, """
             Look-ups in the [caches](../operations/settings.md#caches) `credentials`, `roles`, `buckets` and
             `shared` (Redis). `hit`; `miss`: the entry was missing or old; `stale`: an old entry was used,

@@ -2,6 +2,7 @@ package dev.anvil.runtime.port;
 
 import dev.anvil.runtime.channel.BulkTransferTuner;
 import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.socket.SocketPort;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
@@ -11,26 +12,35 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerAdapter;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AsciiString;
+import java.util.Optional;
 
 /** Counts each connection as unverified, and adds a {@link CredentialCheckingFrameListener} to it. */
 public final class CredentialCheckingNegotiator implements ProtocolNegotiator {
     private final ProtocolNegotiator connections;
     private final ServiceCredential credential;
     private final UnverifiedConnectionLimiter unverified;
+    private final Optional<SocketPort> sockets;
 
     private CredentialCheckingNegotiator(
-            ProtocolNegotiator connections, ServiceCredential credential, UnverifiedConnectionLimiter unverified) {
+            ProtocolNegotiator connections,
+            ServiceCredential credential,
+            UnverifiedConnectionLimiter unverified,
+            Optional<SocketPort> sockets) {
         this.connections = connections;
         this.credential = credential;
         this.unverified = unverified;
+        this.sockets = sockets;
     }
 
     /** gRPC accepts custom handlers for connections only as part of the server's credentials. */
     public static ServerCredentials addTo(
-            ServerCredentials server, ServiceCredential credential, UnverifiedConnectionLimiter unverified) {
+            ServerCredentials server,
+            ServiceCredential credential,
+            UnverifiedConnectionLimiter unverified,
+            Optional<SocketPort> sockets) {
         InternalProtocolNegotiator.ServerFactory negotiators = InternalNettyServerCredentials.toNegotiator(server);
         InternalProtocolNegotiator.ServerFactory verifying = executors ->
-                new CredentialCheckingNegotiator(negotiators.newNegotiator(executors), credential, unverified);
+                new CredentialCheckingNegotiator(negotiators.newNegotiator(executors), credential, unverified, sockets);
         return InternalNettyServerCredentials.create(verifying);
     }
 
@@ -51,7 +61,11 @@ public final class CredentialCheckingNegotiator implements ProtocolNegotiator {
             @Override
             public void handlerAdded(ChannelHandlerContext context) {
                 unverified.add(context.channel());
-                context.pipeline().replace(this, null, handshake);
+                context.pipeline()
+                        .replace(
+                                this,
+                                null,
+                                sockets.map(port -> port.before(handshake)).orElse(handshake));
             }
         };
     }

@@ -7,9 +7,13 @@ import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.socket.SocketAcceptor;
+import dev.anvil.runtime.socket.SocketPort;
+import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.netty.NettyServerBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -52,6 +56,8 @@ class ServicePortAutoConfiguration {
             SslBundles bundles,
             ServiceCredential credential,
             UnverifiedConnectionLimiter unverified,
+            ObjectProvider<SocketAcceptor> socketAcceptor,
+            ObjectProvider<ClusterTls> clusterTls,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,
             GrpcServerExecutorProvider executor,
@@ -62,15 +68,21 @@ class ServicePortAutoConfiguration {
                 .keepAliveTime(requireNonNull(keepalive.getTime()).toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(requireNonNull(keepalive.getTimeout()).toMillis(), TimeUnit.MILLISECONDS));
         customizers.orderedStream().forEach(allCustomizers::add);
+        SslManagerBundle tls = tls(properties, bundles);
+        Optional<ClusterTls> socketTls = tls == null ? Optional.empty() : Optional.of(clusterTls.getObject());
+        Optional<SocketPort> sockets = Optional.ofNullable(socketAcceptor.getIfAvailable())
+                .map(acceptor -> new SocketPort(() -> Optional.of(acceptor), socketTls));
+        sockets.ifPresent(_ -> allCustomizers.add(SocketPort::useDetachableChannels));
         ServicePortServerFactory factory = new ServicePortServerFactory(
                 new HostPort(
                                 requireNonNull(properties.getAddress()).getHostAddress(),
                                 requireNonNull(properties.getPort()))
                         .toString(),
                 allCustomizers,
-                tls(properties, bundles),
+                tls,
                 credential,
-                unverified);
+                unverified,
+                sockets);
         services.findServices().forEach(service -> factory.addService(configurer.configure(service, factory)));
         return factory;
     }

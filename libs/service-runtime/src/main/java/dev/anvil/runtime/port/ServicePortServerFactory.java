@@ -1,10 +1,12 @@
 package dev.anvil.runtime.port;
 
 import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.socket.SocketPort;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.grpc.server.NettyGrpcServerFactory;
@@ -14,6 +16,7 @@ import org.springframework.grpc.server.ServerBuilderCustomizer;
 final class ServicePortServerFactory extends NettyGrpcServerFactory {
     private final ServiceCredential credential;
     private final UnverifiedConnectionLimiter unverified;
+    private final Optional<SocketPort> sockets;
 
     /** @param tls null for connections without TLS */
     ServicePortServerFactory(
@@ -21,7 +24,8 @@ final class ServicePortServerFactory extends NettyGrpcServerFactory {
             List<ServerBuilderCustomizer<NettyServerBuilder>> customizers,
             @Nullable SslManagerBundle tls,
             ServiceCredential credential,
-            UnverifiedConnectionLimiter unverified) {
+            UnverifiedConnectionLimiter unverified,
+            Optional<SocketPort> sockets) {
         super(
                 address,
                 customizers,
@@ -31,10 +35,11 @@ final class ServicePortServerFactory extends NettyGrpcServerFactory {
                 tls == null ? null : TlsServerCredentials.ClientAuth.REQUIRE);
         this.credential = credential;
         this.unverified = unverified;
+        this.sockets = sockets;
     }
 
     @Override
     protected ServerCredentials credentials() {
-        return CredentialCheckingNegotiator.addTo(super.credentials(), credential, unverified);
+        return CredentialCheckingNegotiator.addTo(super.credentials(), credential, unverified, sockets);
     }
 }

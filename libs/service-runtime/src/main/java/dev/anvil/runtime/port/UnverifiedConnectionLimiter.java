@@ -1,6 +1,7 @@
 package dev.anvil.runtime.port;
 
 import dev.anvil.runtime.memory.MemoryAccount;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import io.netty.channel.Channel;
 
 /**

@@ -230,6 +230,10 @@ public enum KnownSetting {
             The implementation of erasure coding. `AUTO` chooses the fastest that works on this machine.
             `ISA_L` and `JAVA` select one, and the start fails if it does not work. The results are
             identical"""),
+    ANVIL_SHARD_SOCKETS(GATEWAY, "G W U", LOCAL, "`true`", """
+            Whether long shards use [plain connections](../adr/0078-sockets-for-long-shards.md) to the ports of
+            the storage nodes, which need less processor time. With `false`, all traffic between the services is
+            gRPC"""),
 
     ANVIL_MAX_REQUESTS(LIMITS, "G U", LOCAL, "`0`", """
             Concurrent requests, S3 and gRPC together. `0`: as many as the heap allows, at least 16 ([The

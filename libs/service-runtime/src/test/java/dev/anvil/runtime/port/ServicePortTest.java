@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +58,8 @@ class ServicePortTest {
                 List.of(builder -> builder.addStreamTracerFactory(new CallCounter())),
                 null,
                 credential,
-                new UnverifiedConnectionLimiter(memory));
+                new UnverifiedConnectionLimiter(memory),
+                Optional.empty());
         factory.addService(new Healthy().bindService());
         server = factory.createServer().start();
     }

@@ -2,8 +2,8 @@ package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.gateway.security.admission.ClientMemory;
 import dev.anvil.runtime.port.AcceptBackpressureHandler;
-import dev.anvil.runtime.port.BoundedConnectionSet;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.protocol.http.server;
 
-import dev.anvil.runtime.port.BoundedConnectionSet;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import io.netty.channel.Channel;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
-import io.grpc.netty.GrpcSslContexts;
+import dev.anvil.runtime.socket.SocketPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -9,15 +9,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.OpenSslContextOption;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import java.util.function.Consumer;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
+import java.util.Optional;
 
 /** Accepts the connections of other nodes on the shared port. */
 final class NodeConnectionAcceptor {
@@ -27,39 +20,25 @@ final class NodeConnectionAcceptor {
      */
     private static final int MAX_HANDSHAKES = 32;
 
-    /** The fastest ones. Otherwise a client could choose one that needs many times as much processor time. */
-    private static final String[] KEY_EXCHANGES = {"x25519", "secp256r1"};
-
     /** BoringSSL only verifies certificates here, and does the rest on the thread of the connection. */
     private static final HandshakeThreads THREAD = new HandshakeThreads("node-handshakes", 1);
 
-    private final SslContext context;
-    private final Consumer<Channel> server;
+    private final InterNodePort port;
     private final UnverifiedConnectionLimiter handshakes = new UnverifiedConnectionLimiter(MAX_HANDSHAKES);
 
     NodeConnectionAcceptor(InterNodePort nodePort) {
-        try {
-            this.context = GrpcSslContexts.configure(SslContextBuilder.forServer(
-                            nodePort.tls().managers().getKeyManagerFactory()))
-                    .option(OpenSslContextOption.GROUPS, KEY_EXCHANGES)
-                    .trustManager(nodePort.tls().managers().getTrustManagerFactory())
-                    .clientAuth(ClientAuth.REQUIRE)
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalStateException("invalid certificate for connections between nodes", e);
-        }
-        this.server = nodePort.server();
+        this.port = nodePort;
+    }
+
+    /** Takes a connection for long shards away from Netty. The storage node verifies its client. */
+    void detach(Channel client) {
+        new SocketPort(port.sockets(), Optional.of(port.tls())).detach(client);
     }
 
     /** Returns the handler for a new connection, which is closed if the client has no certificate of the cluster. */
     SslHandler newHandler(ByteBufAllocator buffers, Channel client, Runnable accepted) {
         handshakes.add(client);
-        SslHandler handler = context.newHandler(buffers, THREAD.of(client));
-        if (context instanceof JdkSslContext) {
-            SSLParameters parameters = handler.engine().getSSLParameters();
-            parameters.setNamedGroups(KEY_EXCHANGES);
-            handler.engine().setSSLParameters(parameters);
-        }
+        SslHandler handler = port.tls().newServerHandler(buffers, THREAD.of(client));
         handler.handshakeFuture().addListener(handshake -> {
             handshakes.remove(client);
             if (handshake.isSuccess()) {
@@ -78,7 +57,7 @@ final class NodeConnectionAcceptor {
         while (pipeline.lastContext() != tls) {
             pipeline.removeLast();
         }
-        server.accept(client);
+        port.server().accept(client);
         pipeline.addLast(new ChannelOutboundHandlerAdapter() {
             /** A gateway that stops must not wait for the streams of other nodes, which never end. */
             @Override

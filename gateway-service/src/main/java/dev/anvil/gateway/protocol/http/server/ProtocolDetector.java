@@ -1,5 +1,6 @@
 package dev.anvil.gateway.protocol.http.server;
 
+import dev.anvil.runtime.socket.DetachableChannel;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.Grpc;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Inspects the first four bytes of a connection: HTTP/2 starts with {@code PRI }, and no HTTP/1.1 request does. Other
  * nodes start with TLS; if clients do too, the server name tells them apart, and the decrypted bytes of clients are
- * inspected again.
+ * inspected again. The sockets for long shards have four bytes of their own.
  */
 final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     private static final int PREFIX_BYTES = 4;
@@ -110,6 +111,11 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         received = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), received, (ByteBuf) message);
         if (detected || received.readableBytes() < PREFIX_BYTES) {
+            return;
+        }
+        if (!encrypted && nodes.isPresent() && DetachableChannel.asksForDetaching(received)) {
+            detected = true;
+            nodes.get().detach(context.channel());
             return;
         }
         ClientTls tls = server.tls();

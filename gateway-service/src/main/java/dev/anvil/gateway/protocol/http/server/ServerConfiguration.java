@@ -6,10 +6,10 @@ import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.security.admission.GrpcMessageSizeLimiter;
 import dev.anvil.gateway.security.admission.MalformedGrpcMessageInterceptor;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.socket.DetachableChannel;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ class ServerConfiguration {
         List<ServerBuilderCustomizer<NettyServerBuilder>> allCustomizers =
                 new ArrayList<>(customizers.orderedStream().toList());
         allCustomizers.add(builder -> builder.executor(executor.getExecutor())
-                .channelType(NioServerSocketChannel.class)
+                .channelFactory(DetachableChannel.Listener::new)
                 .bossEventLoopGroup(loops.acceptor())
                 .workerEventLoopGroup(loops.sharedPort())
                 .withOption(ChannelOption.SO_BACKLOG, ClientConnectionSettings.ACCEPT_QUEUE)

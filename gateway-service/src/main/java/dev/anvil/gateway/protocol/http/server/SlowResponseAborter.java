@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.http.server;
 
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
-import dev.anvil.runtime.port.BoundedConnectionSet;
+import dev.anvil.runtime.socket.BoundedConnectionSet;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 import java.util.Optional;

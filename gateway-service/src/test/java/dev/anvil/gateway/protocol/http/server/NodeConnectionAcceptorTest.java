@@ -67,7 +67,7 @@ class NodeConnectionAcceptorTest {
     }
 
     private ChannelInitializer<Channel> sharedPort(ClusterTls tls) {
-        var nodes = new NodeConnectionAcceptor(new InterNodePort(tls, this::echo, () -> {}));
+        var nodes = new NodeConnectionAcceptor(new InterNodePort(tls, this::echo, Optional::empty, () -> {}));
         RequestHandler noRequests = new RequestHandler() {
             @Override
             public void handle(Exchange exchange) {

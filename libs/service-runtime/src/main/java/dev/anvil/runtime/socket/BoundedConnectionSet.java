@@ -1,4 +1,4 @@
-package dev.anvil.runtime.port;
+package dev.anvil.runtime.socket;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -1,4 +1,4 @@
-package dev.anvil.blob;
+package dev.anvil.runtime.background;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * A queue with many producers and one consumer, which waits with a timeout. It does the same as a {@code BlockingQueue}
  * at a fraction of the cost for virtual threads, because it uses {@link CoarseTimer} for the timeout.
  */
-final class SingleConsumerQueue<T> {
+public final class SingleConsumerQueue<T> {
     private final CoarseTimer timer = CoarseTimer.instance();
     private final Queue<T> queue = new ConcurrentLinkedQueue<>();
     private volatile @Nullable Thread waitingThread;
 
-    void add(T element) {
+    public void add(T element) {
         queue.add(element);
         Thread consumer = waitingThread;
         if (consumer != null) {
@@ -23,8 +23,7 @@ final class SingleConsumerQueue<T> {
     }
 
     /** Returns null if nothing arrives in time. The timeout may expire some milliseconds late. */
-    @Nullable
-    T poll(long nanos) throws InterruptedException {
+    public @Nullable T poll(long nanos) throws InterruptedException {
         T element = queue.poll();
         if (element != null || nanos <= 0) {
             return element;
@@ -49,9 +48,25 @@ final class SingleConsumerQueue<T> {
         }
     }
 
+    /** Waits without a timeout. */
+    public T take() throws InterruptedException {
+        waitingThread = Thread.currentThread();
+        try {
+            T element = queue.poll();
+            for (; element == null; element = queue.poll()) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                LockSupport.park(this);
+            }
+            return element;
+        } finally {
+            waitingThread = null;
+        }
+    }
+
     /** Returns null if the queue is empty. */
-    @Nullable
-    T poll() {
+    public @Nullable T poll() {
         return queue.poll();
     }
 }

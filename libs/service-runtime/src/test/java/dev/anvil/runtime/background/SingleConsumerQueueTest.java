@@ -1,4 +1,4 @@
-package dev.anvil.blob;
+package dev.anvil.runtime.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,19 +1,16 @@
-package dev.anvil.storage.rpc;
+package dev.anvil.runtime.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.runtime.memory.MemoryArea;
-import dev.anvil.runtime.memory.MemoryBudget;
 import org.junit.jupiter.api.Test;
 
-class ReadBufferPoolTest {
+class DirectBufferPoolTest {
     @Test
     void emptiedPoolReturnsItsMemory() {
         MemoryBudget budget = MemoryBudget.ofThisProcess();
         MemoryAccount account = budget.open("buffers", MemoryArea.DIRECT, 1 << 20);
-        readOneRecord(new ReadBufferPool(account));
+        readOneRecord(new DirectBufferPool(account));
         assertThat(account.usedBytes()).isPositive();
 
         budget.emptyPools();
@@ -24,8 +21,8 @@ class ReadBufferPoolTest {
         });
     }
 
-    private static void readOneRecord(ReadBufferPool pool) {
-        try (ReadBufferPool.PooledBuffer buffer = pool.newBuffer()) {
+    private static void readOneRecord(DirectBufferPool pool) {
+        try (DirectBufferPool.PooledBuffer buffer = pool.newBuffer()) {
             assertThat(buffer.take(100).isDirect()).isTrue();
         }
     }

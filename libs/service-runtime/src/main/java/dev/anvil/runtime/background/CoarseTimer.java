@@ -1,4 +1,4 @@
-package dev.anvil.blob;
+package dev.anvil.runtime.background;
 
 import java.time.Duration;
 import java.util.Set;

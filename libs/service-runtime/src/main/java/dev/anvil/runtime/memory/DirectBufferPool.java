@@ -1,7 +1,5 @@
-package dev.anvil.storage.rpc;
+package dev.anvil.runtime.memory;
 
-import dev.anvil.runtime.memory.MemoryAccount;
-import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import java.lang.ref.Cleaner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -9,13 +7,14 @@ import java.util.Collections;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of off-heap buffers that records are read into, which avoids copying, clearing and garbage collection. The
- * pool is bounded; beyond the bound readers get heap buffers. A buffer that is never returned, because its message was
+ * A pool of off-heap buffers for drives and sockets, which avoids copying, clearing and garbage collection. The
+ * pool is bounded; beyond the bound callers get heap buffers. A buffer that is never returned, because its message was
  * dropped, is eventually garbage collected and then no longer counted.
  */
-final class ReadBufferPool {
+public final class DirectBufferPool {
     /** Sizes are powers of two plus the size of a record header. */
     private static final int SMALLEST_EXPONENT = 12;
 
@@ -25,9 +24,9 @@ final class ReadBufferPool {
     private final Queue<ByteBuffer>[] free = queues();
     private final MemoryAccount memory;
     private final Cleaner cleaner =
-            Cleaner.create(Thread.ofPlatform().daemon().name("record-buffers").factory());
+            Cleaner.create(Thread.ofPlatform().daemon().name("direct-buffers").factory());
 
-    ReadBufferPool(MemoryAccount memory) {
+    public DirectBufferPool(MemoryAccount memory) {
         this.memory = memory;
         memory.whenIdle(() -> Arrays.stream(free).forEach(Queue::clear));
     }
@@ -42,8 +41,8 @@ final class ReadBufferPool {
         return queues;
     }
 
-    /** Returns a buffer for one record, to be closed after the record is sent. */
-    PooledBuffer newBuffer() {
+    /** Returns a buffer without memory yet, to be closed after its last use. */
+    public PooledBuffer newBuffer() {
         return new PooledBuffer();
     }
 
@@ -59,23 +58,29 @@ final class ReadBufferPool {
         return Math.max(0, exponent - SMALLEST_EXPONENT);
     }
 
-    final class PooledBuffer implements ReadBufferAllocator, AutoCloseable {
+    public final class PooledBuffer implements AutoCloseable {
         private final Queue<ByteBuffer> noQueue = new ConcurrentLinkedQueue<>();
         private Queue<ByteBuffer> returnQueue = noQueue;
         private ByteBuffer pooledBuffer = ByteBuffer.allocate(0);
 
-        @Override
+        /** Returns a buffer with exactly this many bytes, and returns the previous one to the pool. */
         public ByteBuffer take(int size) {
+            ByteBuffer direct = tryTake(size);
+            return direct == null ? ByteBuffer.allocate(size) : direct;
+        }
+
+        /** Returns null instead of a heap buffer. */
+        public @Nullable ByteBuffer tryTake(int size) {
             close();
             int sizeClass = sizeClass(size);
             if (sizeClass >= free.length) {
-                return ByteBuffer.allocate(size);
+                return null;
             }
             ByteBuffer buffer = free[sizeClass].poll();
             if (buffer == null) {
                 int capacity = (1 << (sizeClass + SMALLEST_EXPONENT)) + EXTRA_BYTES;
                 if (!memory.tryReserve(capacity)) {
-                    return ByteBuffer.allocate(size);
+                    return null;
                 }
                 buffer = allocate(capacity);
             }

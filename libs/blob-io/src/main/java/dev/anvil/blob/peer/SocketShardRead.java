@@ -1,0 +1,127 @@
+package dev.anvil.blob.peer;
+
+import dev.anvil.blob.BufferPool;
+import dev.anvil.blob.FetchedUnit;
+import dev.anvil.blob.PooledBytes;
+import dev.anvil.blob.ShardException;
+import dev.anvil.blob.ShardRead;
+import dev.anvil.blob.ShardUnitRange;
+import dev.anvil.model.Urgency;
+import dev.anvil.storage.v1.ReadShardRequest;
+import dev.anvil.storage.v1.ShardUnit;
+import dev.anvil.storage.v1.SocketLimit;
+import dev.anvil.storage.v1.SocketRequest;
+import dev.anvil.storage.v1.SocketResponse;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/** Reads units over a socket. Those that the reader has not requested yet wait in the buffers of the system. */
+final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
+    private static final int WINDOW = SocketLimit.SOCKET_LIMIT_WINDOW_UNITS_VALUE;
+
+    /** A cancelled read receives the units that are on their way, which costs less than a new connection. */
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+    private final ShardSocket socket;
+    private final ShardUnitRange range;
+    private final Listener listener;
+    private final BufferPool buffers;
+    private final Semaphore requested = new Semaphore(0);
+
+    /** How many units of the range the node may send. */
+    private volatile int permitted;
+
+    private volatile boolean cancelled;
+    private int received;
+
+    SocketShardRead(ShardSocket socket, ShardUnitRange range, Listener listener, BufferPool buffers) {
+        this.socket = socket;
+        this.range = range;
+        this.listener = listener;
+        this.buffers = buffers;
+        this.permitted = Math.min(WINDOW, range.stripes());
+    }
+
+    void start(ReadShardRequest request, Urgency urgency) {
+        socket.send(socket.begin(this, urgency).setRead(request).build());
+    }
+
+    @Override
+    public void request(int units) {
+        requested.release(units);
+    }
+
+    @Override
+    public void cancel() {
+        cancelled = true;
+        socket.limit(this, permitted == range.stripes() ? DRAIN_TIMEOUT : Duration.ZERO);
+        requested.release();
+    }
+
+    @Override
+    public void onResponse(SocketResponse response, int contentBytes) throws IOException {
+        switch (response.getKindCase()) {
+            case UNIT -> onUnit(response.getUnit(), contentBytes);
+            case STATUS -> {
+                socket.finish(this);
+                fail(ShardExceptions.of(range.shard().drive(), response.getStatus()));
+            }
+            default -> throw new ProtocolException("the node has answered a read with " + response.getKindCase());
+        }
+    }
+
+    private void onUnit(ShardUnit header, int length) throws IOException {
+        if (!cancelled) {
+            requested.acquireUninterruptibly();
+        }
+        PooledBytes bytes = buffers.acquireForSocket(length);
+        try {
+            socket.receiveContent(bytes.view());
+        } catch (IOException e) {
+            bytes.release();
+            throw e;
+        }
+        IncomingShardUnit unit = new IncomingShardUnit(header.getStripe(), header.getCrc32C(), false, bytes);
+        Optional<ShardException> defect = unit.defect(range, range.firstStripe() + received);
+        if (defect.isPresent()) {
+            bytes.release();
+            fail(defect.get());
+            throw new ProtocolException(defect.get().getMessage());
+        }
+        advance();
+        if (cancelled) {
+            bytes.release();
+        } else {
+            listener.onUnit(new FetchedUnit(unit.stripe(), bytes));
+        }
+    }
+
+    /** Runs before the reader gets the unit, so that its next read finds the socket in the pool. */
+    private void advance() {
+        received++;
+        if (received == range.stripes()) {
+            socket.finish(this);
+        } else if (received % (WINDOW / 2) == 0 && permitted < range.stripes()) {
+            permitted = Math.min(permitted + WINDOW / 2, range.stripes());
+            socket.send(SocketRequest.newBuilder().setMoreUnits(WINDOW / 2).build());
+        }
+        if (received % (WINDOW / 2) == 0 && !cancelled) {
+            socket.limit(this, ShardSocket.TRANSFER_TIMEOUT);
+        }
+    }
+
+    @Override
+    public void onBroken(IOException cause) {
+        fail(ShardExceptions.of(range.shard().drive(), cause));
+    }
+
+    private void fail(ShardException failure) {
+        if (!cancelled) {
+            cancelled = true;
+            listener.onFailure(failure);
+        }
+    }
+}
