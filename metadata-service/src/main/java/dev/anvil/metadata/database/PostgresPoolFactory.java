@@ -3,6 +3,7 @@ package dev.anvil.metadata.database;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.anvil.runtime.database.DatabaseSessionNames;
+import dev.anvil.runtime.database.InProcessSocketFactory;
 import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.database.SchemaMigrations;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -133,7 +134,9 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         PrimaryWait untilClosed =
                 primary.asLongAs(() -> pool.isDone() && !pool.join().isClosed());
         WriteGuardedDataSource connections = new WriteGuardedDataSource(
-                barrier.guard(guard.apply(new CurrentServerDataSource(untilClosed, address, pooled))), check);
+                barrier.guard(guard.apply(new CurrentServerDataSource(
+                        untilClosed, () -> InProcessSocketFactory.useIfPossible(address.get()), pooled))),
+                check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);

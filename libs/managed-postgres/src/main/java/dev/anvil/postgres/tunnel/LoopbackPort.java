@@ -2,6 +2,7 @@ package dev.anvil.postgres.tunnel;
 
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.database.InProcessSocketFactory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +31,15 @@ public final class LoopbackPort implements Closeable {
 
     private final ServerSocket server;
     private final Handler handler;
-    private final Semaphore places = new Semaphore(MAX_CONNECTIONS);
+    private final Supplier<Socket> inProcess = this::connectInProcess;
+    private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
     private final BackgroundTask acceptor = new BackgroundTask("catalogue-port", this::acceptAll).listening();
 
     /** @param port 0 for any */
     public LoopbackPort(int port, Handler handler) throws IOException {
         this.server = new ServerSocket(port, MAX_CONNECTIONS, ADDRESS);
         this.handler = handler;
+        InProcessSocketFactory.register(port(), inProcess);
         acceptor.start();
     }
 
@@ -45,12 +49,12 @@ public final class LoopbackPort implements Closeable {
 
     private Duration acceptAll() throws InterruptedException {
         while (true) {
-            places.acquire();
+            permits.acquire();
             try {
                 Socket socket = server.accept();
                 Thread.startVirtualThread(() -> serve(socket));
             } catch (IOException e) {
-                places.release();
+                permits.release();
                 if (server.isClosed()) {
                     return Duration.ZERO;
                 }
@@ -65,12 +69,26 @@ public final class LoopbackPort implements Closeable {
         } catch (IOException e) {
             LOG.debug("A connection to the catalogue has failed", e);
         } finally {
-            places.release();
+            permits.release();
         }
+    }
+
+    /** The pools of this process limit the number of these connections. */
+    private Socket connectInProcess() {
+        InProcessSocket socket = new InProcessSocket();
+        Thread.startVirtualThread(() -> {
+            try (Pipe client = socket.otherEnd()) {
+                handler.handle(client);
+            } catch (IOException e) {
+                LOG.debug("A connection to the catalogue has failed", e);
+            }
+        });
+        return socket;
     }
 
     @Override
     public void close() throws IOException {
+        InProcessSocketFactory.unregister(port(), inProcess);
         server.close();
         acceptor.stop();
     }

@@ -103,6 +103,7 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
         });
     }
 
+    /** This method and its callbacks run on the event loop, and must not block. */
     @Override
     public StreamObserver<TunnelMessage> connect(StreamObserver<TunnelMessage> response) {
         ServerCallStreamObserver<TunnelMessage> call = (ServerCallStreamObserver<TunnelMessage>) response;

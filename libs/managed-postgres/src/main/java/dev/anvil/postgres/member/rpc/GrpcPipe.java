@@ -12,11 +12,14 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Either end of a call of {@code Connect}, with blocking methods. It requests a message when it has passed one on, so
+ * Either end of a call of {@code Connect}, with blocking methods. It requests messages when it has passed others on, so
  * a slow reader slows down the writer.
  */
 final class GrpcPipe implements Pipe, StreamObserver<TunnelMessage> {
-    static final int PREFETCHED_MESSAGES = 4;
+    static final int PREFETCHED_MESSAGES = 8;
+
+    /** Each request for messages wakes the event loop. */
+    private static final int REQUESTED_AT_ONCE = PREFETCHED_MESSAGES / 2;
 
     private final CallStreamObserver<TunnelMessage> call;
     private final Runnable endCall;
@@ -24,6 +27,7 @@ final class GrpcPipe implements Pipe, StreamObserver<TunnelMessage> {
     private final Condition readable = lock.newCondition();
     private final Condition writable = lock.newCondition();
     private final Deque<TunnelMessage> received = new ArrayDeque<>();
+    private int passedOn;
     private boolean ended;
     private boolean closed;
 
@@ -41,8 +45,9 @@ final class GrpcPipe implements Pipe, StreamObserver<TunnelMessage> {
             while (received.isEmpty() && !ended) {
                 readable.awaitUninterruptibly();
             }
-            if (!ended) {
-                call.request(1);
+            if (!ended && ++passedOn == REQUESTED_AT_ONCE) {
+                passedOn = 0;
+                call.request(REQUESTED_AT_ONCE);
             }
             return received.isEmpty() || closed ? TunnelMessage.getDefaultInstance() : received.remove();
         } finally {
