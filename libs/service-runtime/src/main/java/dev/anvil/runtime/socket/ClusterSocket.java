@@ -145,13 +145,17 @@ public final class ClusterSocket implements AutoCloseable {
                 .flip();
         contentBytes.addAndGet(content.remaining());
         sendLock.lock();
+        boolean complete = false;
         try {
             stream.write(start, content.duplicate());
+            complete = true;
         } catch (IOException e) {
-            // The receiver would take the next frame for the rest of this one.
-            abort();
             throw explain(e);
         } finally {
+            if (!complete) {
+                // The receiver would take the next frame for the rest of this one.
+                abort();
+            }
             sendLock.unlock();
         }
     }
