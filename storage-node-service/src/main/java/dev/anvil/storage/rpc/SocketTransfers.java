@@ -38,6 +38,7 @@ import java.util.concurrent.TimeoutException;
  * gRPC calls: a {@link UnitCursor} reads, and a {@link WriteStream} writes. Only this thread uses the socket, so a
  * client that does not read cannot block the thread that syncs a drive.
  */
+@SuppressWarnings("ThreadPriorityCheck") // No result depends on the yields, only the waiting time of other requests.
 final class SocketTransfers {
     private static final int WINDOW = SocketLimit.SOCKET_LIMIT_WINDOW_UNITS_VALUE;
 

@@ -18,7 +18,9 @@ final class FaultyRelay implements AutoCloseable {
         HANG,
         /** Flips one bit in the middle of the next long piece. */
         CORRUPT,
-        CUT
+        CUT,
+        /** A firewall that lets handshakes pass, and cuts every socket at its first long piece. */
+        CUT_ALL
     }
 
     private static final int LONG_PIECE_BYTES = 8 << 10;
@@ -93,7 +95,7 @@ final class FaultyRelay implements AutoCloseable {
                     count > 0;
                     count = from.getInputStream().read(piece)) {
                 Fault now = isSocket ? faultFor(count) : Fault.NONE;
-                if (now == Fault.REFUSE || now == Fault.CUT) {
+                if (now == Fault.REFUSE || now == Fault.CUT || now == Fault.CUT_ALL) {
                     return;
                 }
                 piece[count / 2] = (byte) (piece[count / 2] ^ (now == Fault.CORRUPT ? 1 : 0));

@@ -174,9 +174,10 @@ class ShardSocketsIT {
         assertThat(network.sockets()).isZero();
     }
 
-    @Test
-    void blockedSocketsFailNoTransferAndAreReported() throws Exception {
-        network.set(Fault.REFUSE);
+    @ParameterizedTest
+    @EnumSource(names = {"REFUSE", "CUT_ALL"})
+    void blockedSocketsFailNoTransferAndAreReported(Fault fault) throws Exception {
+        network.set(fault);
         ShardPlacement shard = write(content.length);
 
         await().until(() -> Arrays.equals(read(shard, 0, UNITS), content) && blockedNodes() == 1);
@@ -231,17 +232,29 @@ class ShardSocketsIT {
 
     @ParameterizedTest
     @EnumSource(names = {"CORRUPT", "CUT"})
-    void damageOnTheWayFailsTheTransferAndNothingElse(Fault fault) throws Exception {
+    void damageOnTheWayNeverYieldsWrongBytes(Fault fault) throws Exception {
         ShardPlacement shard = openSocket();
 
         network.set(fault);
-        assertFails(() -> read(shard, 0, UNITS), ShardFailure.CORRUPT, ShardFailure.UNREACHABLE);
+        if (fault == Fault.CORRUPT && !tls) {
+            assertFails(() -> read(shard, 0, UNITS), ShardFailure.CORRUPT);
+        } else {
+            assertThat(read(shard, 0, UNITS)).isEqualTo(content);
+        }
         awaitIdleSocket(shard);
         network.set(fault);
         assertFails(() -> write(content.length), ShardFailure.CORRUPT, ShardFailure.UNREACHABLE);
 
         assertThat(read(shard, 0, UNITS)).isEqualTo(content);
         assertThat(node.drives().getFirst().getSealedShards()).isOne();
+    }
+
+    @Test
+    void readOnASilentSocketContinuesByGrpc() throws Exception {
+        ShardPlacement shard = openSocket();
+        network.set(Fault.HANG);
+
+        assertThat(read(shard, 0, UNITS)).isEqualTo(content);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
@@ -185,10 +186,19 @@ final class DriveConnection {
         Optional<CatalogueStamp> stamp = catalogue.get();
         Optional<ShardSocket> socket = socketFor(range.unitBytes(), range.stripes() >= UNITS_WORTH_WAITING);
         if (socket.isPresent()) {
-            SocketShardRead read = new SocketShardRead(socket.get(), range, listener, buffers);
+            // A node delays background reads on purpose.
+            Duration silence = urgency == Urgency.CLIENT
+                    ? BlobIoSettings.DEFAULT.hangTimeout()
+                    : BlobIoSettings.DEFAULT.readTimeout();
+            SocketShardRead read = new SocketShardRead(
+                    socket.get(), range, listener, buffers, silence, rest -> readByGrpc(rest, stamp, listener));
             read.start(GrpcShardRead.request(range, stamp), urgency);
             return read;
         }
+        return readByGrpc(range, stamp, listener);
+    }
+
+    private ShardRead readByGrpc(ShardUnitRange range, Optional<CatalogueStamp> stamp, ShardRead.Listener listener) {
         GrpcShardRead read = new GrpcShardRead(drive, range, stamp, listener, circuitBreaker);
         read.start(calls.newCall(methods.readShard(), CallOptions.DEFAULT));
         return read;

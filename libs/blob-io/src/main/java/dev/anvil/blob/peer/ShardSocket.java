@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +35,16 @@ final class ShardSocket {
         void onBroken(IOException cause);
     }
 
+    interface Pool {
+        void onFinished(ShardSocket socket);
+
+        /** The node has not answered a transfer in time, which may be the fault of the way to it. */
+        void onSilent();
+    }
+
     private final ClusterSocket socket;
     private final Supplier<String> proof;
-    private final Consumer<ShardSocket> pool;
+    private final Pool pool;
 
     /** Guarded by this, like the next fields. */
     private @Nullable Transfer transfer;
@@ -46,7 +53,7 @@ final class ShardSocket {
     private boolean aborted;
     private boolean broken;
 
-    ShardSocket(ClusterSocket socket, Supplier<String> proof, Consumer<ShardSocket> pool) {
+    ShardSocket(ClusterSocket socket, Supplier<String> proof, Pool pool) {
         this.socket = socket;
         this.proof = proof;
         this.pool = pool;
@@ -117,7 +124,11 @@ final class ShardSocket {
             }
             transfer = null;
         }
-        pool.accept(this);
+        pool.onFinished(this);
+    }
+
+    void reportSilence() {
+        pool.onSilent();
     }
 
     synchronized void abort() {
@@ -125,9 +136,9 @@ final class ShardSocket {
         socket.abort();
     }
 
-    /** Returns whether the connection has ended during a transfer that did not want it to. */
-    synchronized boolean hasBroken() {
-        return broken;
+    /** Returns the cause if the connection has ended during a transfer that did not want it to. */
+    synchronized Optional<IOException> breakage() {
+        return broken ? Optional.ofNullable(failure) : Optional.empty();
     }
 
     void receiveUntilClosed() {

@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * <p>A transfer has a socket to itself, and does not depend on getting one: without an idle socket it uses gRPC, and a
  * new socket is opened in the background for later transfers. A blocked port, a full pool or a slow handshake therefore
  * costs processor time, but fails no request.
+ *
+ * <p>After a failed handshake or a broken transfer, the idle sockets of that node are closed, and no new one is opened
+ * for a time that doubles with each failure. Only a completed transfer ends this.
  */
 public final class ShardSockets implements AutoCloseable, MeterBinder {
     /** Shorter shards share the streams of gRPC, which needs fewer system calls for them. */
@@ -53,22 +56,26 @@ public final class ShardSockets implements AutoCloseable, MeterBinder {
     /** A node that restarts can refuse sockets for a moment in which it answers gRPC. */
     private static final int FAILURES_UNTIL_BLOCKED = 3;
 
+    /** A node that has left, or to which nothing is sent, is no longer tried, and then no longer counts as blocked. */
+    private static final Duration BLOCKED_REPORT = Duration.ofMinutes(3);
+
     private static final Logger LOG = LoggerFactory.getLogger(ShardSockets.class);
 
     /** The state of one address. Guarded by the lock of the enclosing instance. */
-    private static final class Pool {
+    private static final class NodeState {
         /** The socket that was used last is taken first, so that surplus ones expire. */
         private final Deque<ShardSocket> idle = new ArrayDeque<>();
 
         private int failures;
         private long pausedUntil = System.nanoTime();
+        private long failedAt = pausedUntil - MIN_BACKOFF.toNanos();
         private boolean blocked;
     }
 
     private final ServiceChannelFactory channels;
     private final DirectBufferPool buffers;
     private final int maxSockets;
-    private final Map<HostPort, Pool> pools = new HashMap<>();
+    private final Map<HostPort, NodeState> nodes = new HashMap<>();
     private final Set<ShardSocket> open = new HashSet<>();
     private final LongAdder bySocket = new LongAdder();
     private final LongAdder byGrpc = new LongAdder();
@@ -118,12 +125,12 @@ public final class ShardSockets implements AutoCloseable, MeterBinder {
         }
     }
 
-    private Pool pool(HostPort node) {
-        return pools.computeIfAbsent(node, _ -> new Pool());
+    private NodeState stateOf(HostPort node) {
+        return nodes.computeIfAbsent(node, _ -> new NodeState());
     }
 
     private synchronized Optional<ShardSocket> takeIdle(HostPort node) {
-        Deque<ShardSocket> idle = pool(node).idle;
+        Deque<ShardSocket> idle = stateOf(node).idle;
         for (ShardSocket socket = idle.poll(); socket != null; socket = idle.poll()) {
             if (socket.reserve()) {
                 return Optional.of(socket);
@@ -133,37 +140,37 @@ public final class ShardSockets implements AutoCloseable, MeterBinder {
     }
 
     private synchronized boolean hasFailed(HostPort node) {
-        return pool(node).failures > 0;
+        return stateOf(node).failures > 0;
     }
 
     private synchronized boolean mayConnect(HostPort node) {
         long now = System.nanoTime();
-        Pool pool = pool(node);
-        if (closed || open.size() + connecting >= maxSockets || now - nextConnect < 0 || now - pool.pausedUntil < 0) {
+        NodeState state = stateOf(node);
+        if (closed || open.size() + connecting >= maxSockets || now - nextConnect < 0 || now - state.pausedUntil < 0) {
             return false;
         }
         long earliest = now - CONNECT_BURST * CONNECT_INTERVAL_NANOS;
         nextConnect = (nextConnect - earliest > 0 ? nextConnect : earliest) + CONNECT_INTERVAL_NANOS;
-        if (pool.failures > 0) {
-            pause(pool);
+        if (state.failures > 0) {
+            pause(state);
         }
         connecting++;
         return true;
     }
 
-    private static void pause(Pool pool) {
-        long nanos = MIN_BACKOFF.toNanos() << Math.clamp(pool.failures - 1, 0, Byte.SIZE);
-        pool.pausedUntil = System.nanoTime() + Math.min(nanos, MAX_BACKOFF.toNanos());
+    private static void pause(NodeState state) {
+        long nanos = MIN_BACKOFF.toNanos() << Math.clamp(state.failures - 1, 0, Byte.SIZE);
+        state.pausedUntil = System.nanoTime() + Math.min(nanos, MAX_BACKOFF.toNanos());
     }
 
     private void connectAndServe(HostPort node, CountDownLatch attempted, BooleanSupplier answersGrpc) {
         ShardSocket socket;
         try {
-            socket = new ShardSocket(channels.openSocket(node, buffers), channels::proof, idle -> giveBack(node, idle));
+            socket = new ShardSocket(channels.openSocket(node, buffers), channels::proof, poolOf(node));
             onConnected(node, socket);
         } catch (TooManySocketsException _) {
             synchronized (this) {
-                pause(pool(node));
+                pause(stateOf(node));
             }
             return;
         } catch (IOException e) {
@@ -181,61 +188,90 @@ public final class ShardSockets implements AutoCloseable, MeterBinder {
         } finally {
             onClosed(node, socket);
         }
+        socket.breakage().ifPresent(cause -> onFailure(node, cause, answersGrpc.getAsBoolean()));
+    }
+
+    private ShardSocket.Pool poolOf(HostPort node) {
+        return new ShardSocket.Pool() {
+            @Override
+            public void onFinished(ShardSocket socket) {
+                onCompleted(node, socket);
+            }
+
+            @Override
+            public void onSilent() {
+                avoid(node);
+            }
+        };
     }
 
     private synchronized void onConnected(HostPort node, ShardSocket socket) {
-        Pool pool = pool(node);
-        if (pool.blocked) {
-            LOG.info("Long shards use sockets again: {}", node);
-        }
-        pool.failures = 0;
-        pool.blocked = false;
-        pool.pausedUntil = System.nanoTime();
         open.add(socket);
         giveBack(node, socket);
     }
 
+    private synchronized void onCompleted(HostPort node, ShardSocket socket) {
+        NodeState state = stateOf(node);
+        if (state.blocked) {
+            LOG.info("Long shards use sockets again: {}", node);
+        }
+        if (state.failures > 0) {
+            state.failures = 0;
+            state.blocked = false;
+            state.pausedUntil = System.nanoTime();
+        }
+        giveBack(node, socket);
+    }
+
+    /** The other sockets of the node would notice a restart or a firewall only in their next transfers. */
+    private synchronized void avoid(HostPort node) {
+        NodeState state = stateOf(node);
+        state.idle.forEach(ShardSocket::abort);
+        state.idle.clear();
+        pause(state);
+    }
+
     private synchronized void onFailure(HostPort node, IOException failure, boolean answersGrpc) {
-        Pool pool = pool(node);
+        NodeState state = stateOf(node);
+        if (System.nanoTime() - state.failedAt < MIN_BACKOFF.toNanos()) {
+            // One event can end many sockets.
+            return;
+        }
+        state.failedAt = System.nanoTime();
         if (!answersGrpc) {
-            pool.failures = 1;
-            pool.blocked = false;
-        } else if (++pool.failures >= FAILURES_UNTIL_BLOCKED && !pool.blocked) {
-            pool.blocked = true;
+            state.failures = 1;
+            state.blocked = false;
+        } else if (++state.failures >= FAILURES_UNTIL_BLOCKED && !state.blocked) {
+            state.blocked = true;
             LOG.warn(
-                    "Long shards use gRPC, which needs more processor time, because a storage node accepts no sockets:"
+                    "Long shards use gRPC, which needs more processor time, because the sockets to a node fail:"
                             + " {}: {}. Let plain TCP through to this port, or set ANVIL_SHARD_SOCKETS=false",
                     node,
                     FailureMessage.of(failure));
         }
-        pause(pool);
+        pause(state);
     }
 
     private synchronized void giveBack(HostPort node, ShardSocket socket) {
         if (closed) {
             socket.abort();
         } else if (socket.idle()) {
-            pool(node).idle.push(socket);
+            stateOf(node).idle.push(socket);
         }
     }
 
     private synchronized void onClosed(HostPort node, ShardSocket socket) {
         open.remove(socket);
-        Deque<ShardSocket> idle = pool(node).idle;
-        idle.remove(socket);
-        if (socket.hasBroken()) {
-            // The machine may have restarted, which its other sockets would notice only in their next transfers.
-            idle.forEach(ShardSocket::abort);
-            idle.clear();
+        stateOf(node).idle.remove(socket);
+        if (socket.breakage().isPresent()) {
+            avoid(node);
         }
     }
 
     private synchronized long blockedNodes() {
-        // A node that has left is no longer tried, and so no longer counts.
         long now = System.nanoTime();
-        return pools.values().stream()
-                .filter(pool -> pool.blocked
-                        && now - pool.pausedUntil < Duration.ofHours(1).toNanos())
+        return nodes.values().stream()
+                .filter(state -> state.blocked && now - state.failedAt < BLOCKED_REPORT.toNanos())
                 .count();
     }
 

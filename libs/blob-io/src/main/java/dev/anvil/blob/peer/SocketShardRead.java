@@ -17,19 +17,23 @@ import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Reads units over a socket. Those that the reader has not requested yet wait in the buffers of the system. */
+/**
+ * Reads units over a socket. Those that the reader has not requested yet wait in the buffers of the system. If the socket
+ * breaks or is silent, gRPC reads the rest, and so decides whether the drive is to blame.
+ */
 final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
     private static final int WINDOW = SocketLimit.SOCKET_LIMIT_WINDOW_UNITS_VALUE;
-
-    /** A cancelled read receives the units that are on their way, which costs less than a new connection. */
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     private final ShardSocket socket;
     private final ShardUnitRange range;
     private final Listener listener;
     private final BufferPool buffers;
-    private final Semaphore requested = new Semaphore(0);
+    private final Duration silenceTimeout;
+    private final Function<ShardUnitRange, ShardRead> byGrpc;
+    private final Semaphore wanted = new Semaphore(0);
 
     /** How many units of the range the node may send. */
     private volatile int permitted;
@@ -37,28 +41,53 @@ final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
     private volatile boolean cancelled;
     private int received;
 
-    SocketShardRead(ShardSocket socket, ShardUnitRange range, Listener listener, BufferPool buffers) {
+    /** Guarded by this, like the next field. */
+    private long requested;
+
+    private @Nullable ShardRead rest;
+
+    SocketShardRead(
+            ShardSocket socket,
+            ShardUnitRange range,
+            Listener listener,
+            BufferPool buffers,
+            Duration silenceTimeout,
+            Function<ShardUnitRange, ShardRead> byGrpc) {
         this.socket = socket;
         this.range = range;
         this.listener = listener;
         this.buffers = buffers;
+        this.silenceTimeout = silenceTimeout;
+        this.byGrpc = byGrpc;
         this.permitted = Math.min(WINDOW, range.stripes());
     }
 
     void start(ReadShardRequest request, Urgency urgency) {
-        socket.send(socket.begin(this, urgency).setRead(request).build());
+        SocketRequest first = socket.begin(this, urgency).setRead(request).build();
+        socket.limit(this, silenceTimeout);
+        socket.send(first);
     }
 
     @Override
-    public void request(int units) {
-        requested.release(units);
+    public synchronized void request(int units) {
+        requested += units;
+        if (rest == null) {
+            wanted.release(units);
+        } else {
+            rest.request(units);
+        }
     }
 
+    /** Receives the last units if they are on their way already, which costs less than a new connection. */
     @Override
-    public void cancel() {
+    public synchronized void cancel() {
         cancelled = true;
-        socket.limit(this, permitted == range.stripes() ? DRAIN_TIMEOUT : Duration.ZERO);
-        requested.release();
+        if (rest != null) {
+            rest.cancel();
+        } else if (permitted < range.stripes()) {
+            socket.limit(this, Duration.ZERO);
+        }
+        wanted.release();
     }
 
     @Override
@@ -74,9 +103,11 @@ final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
     }
 
     private void onUnit(ShardUnit header, int length) throws IOException {
-        if (!cancelled) {
-            requested.acquireUninterruptibly();
+        if (!cancelled && !wanted.tryAcquire()) {
+            socket.limit(this, ShardSocket.TRANSFER_TIMEOUT);
+            wanted.acquireUninterruptibly();
         }
+        socket.limit(this, silenceTimeout);
         PooledBytes bytes = buffers.acquireForSocket(length);
         try {
             socket.receiveContent(bytes.view());
@@ -108,14 +139,18 @@ final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
             permitted = Math.min(permitted + WINDOW / 2, range.stripes());
             socket.send(SocketRequest.newBuilder().setMoreUnits(WINDOW / 2).build());
         }
-        if (received % (WINDOW / 2) == 0 && !cancelled) {
-            socket.limit(this, ShardSocket.TRANSFER_TIMEOUT);
-        }
     }
 
     @Override
-    public void onBroken(IOException cause) {
-        fail(ShardExceptions.of(range.shard().drive(), cause));
+    public synchronized void onBroken(IOException cause) {
+        if (cancelled) {
+            return;
+        }
+        int left = range.stripes() - received;
+        rest = byGrpc.apply(new ShardUnitRange(range.shard(), range.firstStripe() + received, left));
+        if (requested > received) {
+            rest.request((int) Math.min(left, requested - received));
+        }
     }
 
     private void fail(ShardException failure) {

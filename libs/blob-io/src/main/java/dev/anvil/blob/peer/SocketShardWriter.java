@@ -61,6 +61,7 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
     private int units;
     private long length;
     private boolean ended;
+    private boolean silent;
 
     /** @param onFailure receives the failures that the drive reports */
     SocketShardWriter(
@@ -148,6 +149,7 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
     private void awaitSent() {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!isSentWithin(Patience.INTERVAL)) {
+            silent = true;
             if (System.nanoTime() - deadline >= 0) {
                 throw new ShardException(
                         ShardFailure.UNREACHABLE,
@@ -155,6 +157,7 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
             }
             patience.waitedFor(sent);
         }
+        silent = false;
         if (result.isCompletedExceptionally() && result.exceptionNow() instanceof ShardException failure) {
             throw failure;
         }
@@ -176,6 +179,9 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
     @Override
     public void abort() {
         socket.limit(this, ABANDONED_TIMEOUT);
+        if (!result.isDone() && (ended || silent)) {
+            socket.reportSilence();
+        }
         if (!ended) {
             ended = true;
             next.getWriteBuilder().setAbort(Abort.getDefaultInstance());

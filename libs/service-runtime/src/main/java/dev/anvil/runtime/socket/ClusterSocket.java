@@ -5,6 +5,7 @@ import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
@@ -39,6 +40,7 @@ public final class ClusterSocket implements AutoCloseable {
     static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int MAX_HEADER_BYTES = 8 << 10;
+    private static final int TRIAL_BYTES = 256 << 10;
     private static final int LENGTH_BYTES = 2 * Integer.BYTES;
     private static final ByteBuffer NO_CONTENT = ByteBuffer.allocate(0);
 
@@ -94,6 +96,8 @@ public final class ClusterSocket implements AutoCloseable {
             if (socket.receive(0).header().hasRemaining()) {
                 throw new TooManySocketsException();
             }
+            socket.sendTrial(buffers);
+            socket.receiveTrial(buffers);
             return socket;
         } catch (IOException e) {
             socket.close();
@@ -120,6 +124,22 @@ public final class ClusterSocket implements AutoCloseable {
     /** Answers a valid proof. An empty header accepts the connection. */
     void sendVerdict(boolean accepted) throws IOException {
         send(new byte[accepted ? 0 : 1]);
+    }
+
+    /** Some firewalls let a handshake of an unknown protocol pass, and then cut its content off. */
+    void sendTrial(DirectBufferPool buffers) throws IOException {
+        try (DirectBufferPool.PooledBuffer buffer = buffers.newBuffer()) {
+            // A pooled buffer still has the bytes of an object.
+            ByteBuffer zeros = buffer.take(TRIAL_BYTES);
+            MemorySegment.ofBuffer(zeros).fill((byte) 0);
+            send(new byte[0], zeros);
+        }
+    }
+
+    void receiveTrial(DirectBufferPool buffers) throws IOException {
+        try (DirectBufferPool.PooledBuffer buffer = buffers.newBuffer()) {
+            var _ = receiveFully(buffer.take(receive(TRIAL_BYTES).contentBytes()));
+        }
     }
 
     private void configure() throws IOException {

@@ -78,6 +78,8 @@ public final class SocketAcceptor {
             try {
                 unverified.remove(channel);
                 socket.sendVerdict(true);
+                socket.receiveTrial(buffers);
+                socket.sendTrial(buffers);
                 service.serve(socket);
             } finally {
                 permits.release();

@@ -54,7 +54,7 @@ public record SocketPort(Supplier<Optional<SocketAcceptor>> acceptor, Optional<C
     /** Returns a handler that reads the first bytes, and then detaches the connection or becomes gRPC's handler. */
     public ChannelHandler before(ChannelHandler grpc) {
         return new ChannelInboundHandlerAdapter() {
-            /** Without TLS, gRPC would answer these events with its first frame. */
+            // Without TLS, gRPC would answer these events with its first frame.
             private final List<Object> missedEvents = new ArrayList<>();
 
             private ByteBuf received = Unpooled.EMPTY_BUFFER;
