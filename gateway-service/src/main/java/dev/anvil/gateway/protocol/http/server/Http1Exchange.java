@@ -24,6 +24,9 @@ final class Http1Exchange extends Exchange {
     /** A smaller send buffer during a wait has the effect of {@code TCP_NOTSENT_LOWAT}, which Java does not offer. */
     private static final int DRAINING_SOCKET_BYTES = 64 << 10;
 
+    /** The account of the connection does not see what waits in a {@link SocketWrite}. */
+    private static final int MAX_UNCOUNTED_HEAD_BYTES = 2 << 10;
+
     private static final String CRLF = "\r\n";
 
     private final Http1Connection connection;
@@ -110,14 +113,23 @@ final class Http1Exchange extends Exchange {
             connection.resizeSocket(Http1Connection.LIMITED_SOCKET_BYTES);
         }
         if (head != null && loan.remaining() > 0) {
-            // It leaves with the first content, whose write also reports a failure.
-            var _ = connection.channel().write(buffer(encode(head), 0));
+            writeBeforeContent(encode(head));
         } else if (head != null) {
             track(connection.channel().writeAndFlush(buffer(encode(head), 0)));
         } else if (pendingWrites > 0) {
             connection.probe();
         }
         pump();
+    }
+
+    /** A write of its own would cost a system call, and wake the client once more. */
+    private void writeBeforeContent(String head) {
+        if (connection.usesTls() || head.length() > MAX_UNCOUNTED_HEAD_BYTES) {
+            // It is flushed with the first content, whose write also reports a failure.
+            var _ = connection.channel().write(buffer(head, 0));
+        } else {
+            track(connection.channel().writeAndFlush(new SocketWrite(ByteBuffer.wrap(latin1(head)), loan)));
+        }
     }
 
     private void pump() {

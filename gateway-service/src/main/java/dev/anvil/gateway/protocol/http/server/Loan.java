@@ -137,18 +137,21 @@ final class Loan {
         }
     }
 
-    /** Writes what a socket in non-blocking mode accepts, and returns the number of bytes. */
-    long writeTo(GatheringByteChannel socket) throws IOException {
+    /** Writes what a socket in non-blocking mode accepts of the head and the loan, and returns the number of bytes. */
+    long writeTo(GatheringByteChannel socket, ByteBuffer head) throws IOException {
         lock.lock();
         try {
+            ByteBuffer[] all = new ByteBuffer[1 + buffers.length];
+            all[0] = head;
+            System.arraycopy(buffers, 0, all, 1, buffers.length);
             long written = 0;
-            for (int from = 0, to = 0; from < buffers.length; from = to) {
+            for (int from = 0, to = 0; from < all.length; from = to) {
                 long offered = 0;
-                for (long copied = 0; to < buffers.length && copied < MAX_COPIED_BYTES; to++) {
-                    offered += buffers[to].remaining();
-                    copied += buffers[to].isDirect() ? 0 : buffers[to].remaining();
+                for (long copied = 0; to < all.length && copied < MAX_COPIED_BYTES; to++) {
+                    offered += all[to].remaining();
+                    copied += all[to].isDirect() ? 0 : all[to].remaining();
                 }
-                long count = socket.write(buffers, from, to - from);
+                long count = socket.write(all, from, to - from);
                 written += count;
                 if (count < offered) {
                     break;

@@ -3,6 +3,7 @@ package dev.anvil.gateway.protocol.http.server;
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.GatheringByteChannel;
 import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +14,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class SocketWrite extends AbstractReferenceCounted implements FileRegion {
     private final @Nullable Loan loan;
+    private final ByteBuffer head;
     private boolean waits;
     private long transferred;
 
     SocketWrite(@Nullable Loan loan) {
+        this(ByteBuffer.allocate(0), loan);
+    }
+
+    /** @param head leaves first, in the same system call, and also if the buffers are taken back */
+    SocketWrite(ByteBuffer head, @Nullable Loan loan) {
+        this.head = head;
         this.loan = loan;
     }
 
@@ -29,14 +37,14 @@ final class SocketWrite extends AbstractReferenceCounted implements FileRegion {
 
     @Override
     public long count() {
-        return transferred + (waits ? 1 : 0) + (loan == null ? 0 : loan.remaining());
+        return transferred + (waits ? 1 : 0) + head.remaining() + (loan == null ? 0 : loan.remaining());
     }
 
     /** After a result of 0, Netty waits until the socket is writable. */
     @Override
     public long transferTo(WritableByteChannel socket, long position) throws IOException {
         waits = false;
-        long count = loan == null ? 0 : loan.writeTo((GatheringByteChannel) socket);
+        long count = loan == null ? 0 : loan.writeTo((GatheringByteChannel) socket, head);
         transferred += count;
         return count;
     }
