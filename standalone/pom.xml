@@ -115,7 +115,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <!-- Code that registers the beans of the services, for a faster start: see AotContextGenerator. -->
@@ -125,7 +125,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.command}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>

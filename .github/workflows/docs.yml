@@ -16,6 +16,9 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version-file: .python-version
       - id: pages
         uses: actions/configure-pages@v5
       - run: ./anvil docs

@@ -40,9 +40,13 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: The list of the libraries in a release
         run: |
           sudo apt-get update && sudo apt-get install -y gcc libisal-dev rpm
+          .ci/install compiler
           ANVIL_PACKAGE_IMAGES=false ANVIL_PACKAGE_REWIND=false ./anvil package 0.0.0
       - uses: google/osv-scanner-action/osv-scanner-action@v2.5.0
         with:

@@ -44,13 +44,17 @@ jobs:
         with:
           init-shell: none
       - name: Tools
-        run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring debootstrap gcc libisal-dev rpm
+        # The folders are those into which the scripts put GCC and Maven.
+        run: |
+          sudo apt-get update && sudo apt-get install -y debian-archive-keyring debootstrap gcc libisal-dev rpm
+          .ci/install compiler
+          printf '%s\n' ~/.cache/anvil/tools/{bin,maven/bin} >> "$GITHUB_PATH"
       - name: Packages and images
         run: ANVIL_IMAGES=ghcr.io/${GITHUB_REPOSITORY,,} ./anvil package "${VERSION#v}"
       - name: Install and start each package
         # Maven is called directly, so that the files that are published are not built again.
         run: |
-          sudo --preserve-env=JAVA_HOME,PATH mvn -B -ntp -pl tests/deploy -am -Danvil.levels=packages -Danvil.quick-build \
+          sudo --preserve-env=JAVA_HOME env "PATH=$PATH" mvn -B -ntp -pl tests/deploy -am -Danvil.levels=packages -Danvil.quick-build \
             -Dspotless.check.skip -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=PackagesIT \
             -Dfailsafe.failIfNoSpecifiedTests=false verify
           grep -q "<testcase" tests/deploy/target/failsafe-reports/TEST-*PackagesIT.xml

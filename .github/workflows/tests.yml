@@ -42,6 +42,10 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.27"
+          cache: false
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository

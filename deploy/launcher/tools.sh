@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# For the script `anvil`: finds a JDK 25 and Maven, or downloads Eclipse Temurin and Apache Maven into the folder $tools.
+# For the script `anvil`: finds a JDK 25 and Maven 3.10, or downloads Eclipse Temurin and Apache Maven into the folder $tools.
 # This needs no root. Messages go to standard error, because standard output belongs to the command that the user has called.
 temurin=${ANVIL_TEMURIN_API:-https://api.adoptium.net}/v3/assets/latest/25/hotspot
-maven_version=3.9.12
+maven_version=3.10.3
 maven=${ANVIL_MAVEN_DOWNLOADS:-https://archive.apache.org/dist/maven}/maven-3/$maven_version/binaries/apache-maven-$maven_version-bin.tar.gz
-maven_sha512=0a1be79f02466533fc1a80abbef8796e4f737c46c6574ede5658b110899942a94db634477dfd3745501c80aef9aac0d4f841d38574373f7e2d24cce89d694f70
+maven_sha512=7d3df2acfb4fd2a6e0e2bd19509e336484cc7c205e6c26bdba4cf5656a6513ee64d97e8de0350eb484b8e905c9b4b0058b9a14086293fed788599b593a3c16ff
 
 is_jdk_25() {
     local line
@@ -30,7 +30,8 @@ find_jdk() {
 }
 
 has_maven() {
-    command -v mvn >/dev/null
+    hash -r
+    [[ $(JAVA_HOME=${jdk:-} mvn -B --version 2>/dev/null </dev/null) =~ Apache\ Maven\ (3\.[1-9][0-9]|[4-9])\. ]]
 }
 
 # download URL CHECKSUM_COMMAND CHECKSUM FOLDER: unpacks an archive with one folder, after its checksum has been verified.
@@ -101,7 +102,7 @@ get_jdk() {
 }
 
 get_maven() {
-    announce Maven
+    announce "Maven 3.10"
     with_lock fetch_maven
 }
 

@@ -66,7 +66,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <!-- Generates messages only, no gRPC stubs. -->
-          <binaryMavenPlugins combine.self="override"/>
+          <plugins combine.self="override"/>
         </configuration>
         <executions>
           <execution>

@@ -2,7 +2,7 @@
 //   dial ADDRESS | publish TEXT | publish-zeros BYTES | ping PEER
 import { createHash } from 'node:crypto'
 import { createInterface } from 'node:readline'
-import { gossipsub } from '@chainsafe/libp2p-gossipsub'
+import { gossipsub } from '@libp2p/gossipsub'
 import { quic } from '@chainsafe/libp2p-quic'
 import { identify } from '@libp2p/identify'
 import { ping } from '@libp2p/ping'

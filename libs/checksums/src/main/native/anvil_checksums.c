@@ -12,8 +12,8 @@
 
 /* ---- CRC-64/NVME ---------------------------------------------------------------------------------------------------- */
 
-#define REFLECTED_POLYNOMIAL 0x9a6c9329ac4bc9b5ULL
-#define STRIDE 64
+constexpr uint64_t REFLECTED_POLYNOMIAL = 0x9a6c9329ac4bc9b5;
+constexpr int STRIDE = 64;
 
 static uint64_t table[256];
 /* Folding constants, which move a word of 16 bytes forward by 16 and by 64 bytes. */
@@ -29,7 +29,7 @@ static uint64_t power(int n) {
     return value;
 }
 
-__attribute__((constructor)) static void prepare(void) {
+[[gnu::constructor]] static void prepare() {
     for (int i = 0; i < 256; i++) {
         uint64_t value = (uint64_t) i;
         for (int bit = 0; bit < 8; bit++) {
@@ -51,17 +51,17 @@ static uint64_t by_table(uint64_t crc, const uint8_t *bytes, size_t length) {
     return crc;
 }
 
-__attribute__((target("pclmul,sse4.1"))) static inline __m128i folded(__m128i word, __m128i by, __m128i next) {
+[[gnu::target("pclmul,sse4.1")]] static inline __m128i folded(__m128i word, __m128i by, __m128i next) {
     __m128i low = _mm_clmulepi64_si128(word, by, 0x00);
     __m128i high = _mm_clmulepi64_si128(word, by, 0x11);
     return _mm_xor_si128(_mm_xor_si128(low, high), next);
 }
 
-__attribute__((target("pclmul,sse4.1"))) static inline __m128i at(const uint8_t *bytes, int word) {
+[[gnu::target("pclmul,sse4.1")]] static inline __m128i at(const uint8_t *bytes, int word) {
     return _mm_loadu_si128((const __m128i *) bytes + word);
 }
 
-__attribute__((target("pclmul,sse4.1"))) static uint64_t by_folding(uint64_t crc, const uint8_t *bytes, size_t length) {
+[[gnu::target("pclmul,sse4.1")]] static uint64_t by_folding(uint64_t crc, const uint8_t *bytes, size_t length) {
     __m128i by64 = _mm_set_epi64x((long long) fold64[1], (long long) fold64[0]);
     __m128i by16 = _mm_set_epi64x((long long) fold16[1], (long long) fold16[0]);
     __m128i a = _mm_xor_si128(at(bytes, 0), _mm_set_epi64x(0, (long long) crc));
@@ -92,8 +92,8 @@ JNIEXPORT jboolean JNICALL Java_dev_anvil_checksum_NativeChecksums_isFast(JNIEnv
 
 JNIEXPORT jlong JNICALL Java_dev_anvil_checksum_NativeChecksums_crc64(
         JNIEnv *env, jclass type, jlong crc, jbyteArray array, jint offset, jint length) {
-    uint8_t *bytes = (*env)->GetPrimitiveArrayCritical(env, array, 0);
-    if (bytes == 0) {
+    uint8_t *bytes = (*env)->GetPrimitiveArrayCritical(env, array, nullptr);
+    if (bytes == nullptr) {
         return crc;
     }
     uint64_t value = length >= STRIDE ? by_folding((uint64_t) crc, bytes + offset, (size_t) length)
@@ -165,7 +165,7 @@ static void one(uint32_t *state, const uint8_t *bytes, jint blocks) {
 
 /* The following functions load one block of every message and transpose the words: each lane has one message. */
 
-__attribute__((target("avx512f"))) static inline void load_sixteen(
+[[gnu::target("avx512f")]] static inline void load_sixteen(
         sixteen *m, const uint8_t *const *bytes, size_t offset) {
     __m512i r[16], t[16];
     for (int i = 0; i < 16; i++) {
@@ -231,20 +231,20 @@ static inline void load_four(four *m, int distance, const uint8_t *const *bytes,
     memcpy(state + 2 * LANES, &c, sizeof c); \
     memcpy(state + 3 * LANES, &d, sizeof d);
 
-__attribute__((target("avx512f"))) static void sixteen_avx512(
+[[gnu::target("avx512f")]] static void sixteen_avx512(
         uint32_t *state, const uint8_t *const *bytes, jint blocks) {
     ALL_LANES(sixteen, load_sixteen(m, bytes, offset))
 }
 
-__attribute__((target("avx2"))) static void sixteen_avx2(uint32_t *state, const uint8_t *const *bytes, jint blocks) {
+[[gnu::target("avx2")]] static void sixteen_avx2(uint32_t *state, const uint8_t *const *bytes, jint blocks) {
     ALL_LANES(sixteen, for (int i = 0; i < 4; i++) load_four((four *) m + i, 4, bytes + 4 * i, offset))
 }
 
-__attribute__((target("avx2"))) static void eight_avx2(uint32_t *state, const uint8_t *const *bytes, jint blocks) {
+[[gnu::target("avx2")]] static void eight_avx2(uint32_t *state, const uint8_t *const *bytes, jint blocks) {
     ALL_LANES(eight, for (int i = 0; i < 2; i++) load_four((four *) m + i, 2, bytes + 4 * i, offset))
 }
 
-__attribute__((target("avx2"))) static void four_avx2(uint32_t *state, const uint8_t *const *bytes, jint blocks) {
+[[gnu::target("avx2")]] static void four_avx2(uint32_t *state, const uint8_t *const *bytes, jint blocks) {
     ALL_LANES(four, load_four(m, 1, bytes, offset))
 }
 
@@ -264,8 +264,8 @@ JNIEXPORT void JNICALL Java_dev_anvil_checksum_NativeChecksums_md5(
         JNIEnv *env, jclass type, jintArray stateArray, jbyteArray array, jint offset, jint blocks) {
     jint state[4];
     (*env)->GetIntArrayRegion(env, stateArray, 0, 4, state);
-    uint8_t *bytes = (*env)->GetPrimitiveArrayCritical(env, array, 0);
-    if (bytes == 0) {
+    uint8_t *bytes = (*env)->GetPrimitiveArrayCritical(env, array, nullptr);
+    if (bytes == nullptr) {
         return;
     }
     one((uint32_t *) state, bytes + offset, blocks);
@@ -289,7 +289,7 @@ JNIEXPORT void JNICALL Java_dev_anvil_checksum_NativeChecksums_md5Lanes(
     }
     int pinned = 0;
     for (; pinned < count; pinned++) {
-        base[pinned] = (*env)->GetPrimitiveArrayCritical(env, array[pinned], 0);
+        base[pinned] = (*env)->GetPrimitiveArrayCritical(env, array[pinned], nullptr);
         if (base[pinned] == 0) {
             break;
         }

@@ -21,10 +21,10 @@ skip() {
 
 [ -n "$include" ] || skip "no jni.h in any JDK; set JAVA_HOME to a JDK"
 printf '#include <stdint.h>\n#include <string.h>\n#include <immintrin.h>\n#include <jni.h>\n' |
-  gcc -I"$include" -I"$include/linux" -x c -c -o /dev/null - 2>/dev/null || skip "gcc lacks headers (Debian: apt install libc6-dev)"
+  gcc -std=c23 -I"$include" -I"$include/linux" -x c -c -o /dev/null - 2>/dev/null || skip "it needs GCC 16 and the C headers (Debian: apt install libc6-dev)"
 
 mkdir -p "$target"
 library=$target/libanvilchecksums.so
-gcc -O3 -Wall -shared -fPIC -I"$include" -I"$include/linux" "$here/anvil_checksums.c" -Wl,-z,relro -Wl,-z,now -o "$library.new"
+gcc -std=c23 -O3 -Wall -shared -fPIC -I"$include" -I"$include/linux" "$here/anvil_checksums.c" -Wl,-z,relro -Wl,-z,now -o "$library.new"
 strip "$library.new" 2>/dev/null || true
 mv "$library.new" "$library"

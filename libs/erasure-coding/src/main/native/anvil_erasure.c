@@ -1,7 +1,7 @@
 /* The JNI functions of NativeKernel, which call ISA-L. The Java callers check all arguments. */
 #include <jni.h>
 
-#define MAX_UNITS 32
+constexpr int MAX_UNITS = 32;
 
 /* The interface of libisal.so.2. It is declared here so that the build needs only the library, not its headers. */
 void ec_init_tables(int sources, int targets, unsigned char *coefficients, unsigned char *tables);
@@ -10,12 +10,12 @@ void ec_encode_data(
 
 JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_initTables(
         JNIEnv *env, jclass type, jint sources, jint targets, jbyteArray coefficients, jbyteArray tables) {
-    jbyte *in = (*env)->GetByteArrayElements(env, coefficients, 0);
-    if (in == 0) {
+    jbyte *in = (*env)->GetByteArrayElements(env, coefficients, nullptr);
+    if (in == nullptr) {
         return;
     }
-    jbyte *out = (*env)->GetByteArrayElements(env, tables, 0);
-    if (out != 0) {
+    jbyte *out = (*env)->GetByteArrayElements(env, tables, nullptr);
+    if (out != nullptr) {
         ec_init_tables(sources, targets, (unsigned char *) in, (unsigned char *) out);
         (*env)->ReleaseByteArrayElements(env, tables, out, 0);
     }
@@ -24,7 +24,7 @@ JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_initTables(
 
 static void fail(JNIEnv *env, const char *message) {
     jclass type = (*env)->FindClass(env, "java/lang/IllegalStateException");
-    if (type != 0) {
+    if (type != nullptr) {
         (*env)->ThrowNew(env, type, message);
     }
 }
@@ -47,28 +47,28 @@ JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_multiply(
     for (int i = 0; i < count; i++) {
         unit[i] = (jbyteArray) (*env)->GetObjectArrayElement(env, memory, i);
         /* A negative offset marks a direct buffer, which needs no pinning. */
-        if (offset[i] < 0 && (start[i] = (*env)->GetDirectBufferAddress(env, unit[i])) == 0) {
+        if (offset[i] < 0 && (start[i] = (*env)->GetDirectBufferAddress(env, unit[i])) == nullptr) {
             fail(env, "this JVM does not reveal the address of a direct buffer; set the coder to JAVA");
             return;
         }
     }
 
     /* Until all arrays are released, no other JNI function may be called. */
-    jbyte *table = (*env)->GetPrimitiveArrayCritical(env, tables, 0);
-    for (; table != 0 && held < count; held++) {
+    jbyte *table = (*env)->GetPrimitiveArrayCritical(env, tables, nullptr);
+    for (; table != nullptr && held < count; held++) {
         if (offset[held] < 0) {
             continue;
         }
         jboolean copy = JNI_FALSE;
         base[held] = (*env)->GetPrimitiveArrayCritical(env, unit[held], &copy);
-        if (base[held] == 0) {
+        if (base[held] == nullptr) {
             break;
         }
         copied |= copy;
         start[held] = (unsigned char *) base[held] + offset[held];
     }
     /* Units may share an array. If the JVM returned copies, writes would be lost, so this is an error. */
-    int ready = table != 0 && held == count && !copied;
+    bool ready = table != nullptr && held == count && !copied;
     if (ready) {
         ec_encode_data(length, sources, targets, (unsigned char *) table, start, start + sources);
     }
@@ -77,7 +77,7 @@ JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_multiply(
             (*env)->ReleasePrimitiveArrayCritical(env, unit[i], base[i], i < sources ? JNI_ABORT : 0);
         }
     }
-    if (table != 0) {
+    if (table != nullptr) {
         (*env)->ReleasePrimitiveArrayCritical(env, tables, table, JNI_ABORT);
     }
     if (!ready) {

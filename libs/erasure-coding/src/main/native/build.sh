@@ -13,8 +13,8 @@ skip() {
   exit 0
 }
 
-echo '#include <stdio.h>' | "${CC:-gcc}" -shared -x c - -l:libisal.so.2 -o /dev/null 2>/dev/null ||
-  skip "it needs gcc, the C headers and ISA-L (Debian: apt install gcc libc6-dev libisal-dev)"
+echo '#include <stdio.h>' | "${CC:-gcc}" -std=c23 -shared -x c - -l:libisal.so.2 -o /dev/null 2>/dev/null ||
+  skip "it needs GCC 16, the C headers and ISA-L (Debian: apt install libc6-dev libisal-dev)"
 
 javac=$(command -v javac || true)
 [ -z "$javac" ] || javac=$(dirname "$(dirname "$(readlink -f "$javac")")")
@@ -29,7 +29,7 @@ done
 
 mkdir -p "$target"
 library=$target/libanvilerasure.so
-"${CC:-gcc}" -O2 -Wall -shared -fPIC -I"$include" -I"$include/linux" "$here/anvil_erasure.c" \
+"${CC:-gcc}" -std=c23 -O2 -Wall -shared -fPIC -I"$include" -I"$include/linux" "$here/anvil_erasure.c" \
   -Wl,-rpath,'$ORIGIN' -Wl,-z,relro -Wl,-z,now -l:libisal.so.2 -o "$library.new"
 strip "$library.new" 2>/dev/null || true
 mv "$library.new" "$library"

@@ -20,7 +20,7 @@
 
 static int faults_text(char *text, size_t size) {
     const char *name = getenv("ANVIL_TEST_FAULTS");
-    if (name == NULL) return 0;
+    if (name == nullptr) return 0;
     int file = (int) syscall(SYS_openat, AT_FDCWD, name, O_RDONLY | O_CLOEXEC, 0);
     if (file < 0) return 0;
     ssize_t length = syscall(SYS_read, file, text, size - 1);
@@ -40,13 +40,13 @@ static int fault(int fd, const char *folder, const char *doing) {
     }
     char link[64], path[4096];
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    ssize_t length = folder != NULL ? snprintf(path, sizeof path, "%.4000s/", folder) : readlink(link, path, sizeof path - 1);
+    ssize_t length = folder != nullptr ? snprintf(path, sizeof path, "%.4000s/", folder) : readlink(link, path, sizeof path - 1);
     errno = before;
     if (length <= 0) return 0;
     path[length] = 0;
     int error = 0;
     char *rest = text;
-    for (char *line = strtok_r(text, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+    for (char *line = strtok_r(text, "\n", &rest); line != nullptr; line = strtok_r(nullptr, "\n", &rest)) {
         char kind[32], prefix[2048];
         long millis;
         if (sscanf(line, "%31s %ld %2047s", kind, &millis, prefix) != 3) continue;
@@ -56,7 +56,7 @@ static int fault(int fd, const char *folder, const char *doing) {
         const char *what = kind + verb + 1;
         if (strcmp(what, "delay") == 0) {
             struct timespec pause = {millis / 1000, (millis % 1000) * 1000000L};
-            nanosleep(&pause, NULL);
+            nanosleep(&pause, nullptr);
         } else {
             error = strcmp(what, "full") == 0 ? ENOSPC : EIO;
         }
@@ -66,11 +66,11 @@ static int fault(int fd, const char *folder, const char *doing) {
 }
 
 #define REAL(name) \
-    static __typeof__(&name) real; \
-    if (real == NULL) real = (__typeof__(&name)) dlsym(RTLD_NEXT, #name)
+    static typeof(&name) real; \
+    if (real == nullptr) real = (typeof(&name)) dlsym(RTLD_NEXT, #name)
 
 #define FAIL_AS(doing) \
-    int error = fault(fd, NULL, doing); \
+    int error = fault(fd, nullptr, doing); \
     if (error != 0) { \
         errno = error; \
         return -1; \

@@ -16,7 +16,7 @@ static int (*real_clock)(clockid_t, struct timespec *);
 
 __attribute__((constructor)) static void load(void) {
     int file = open(getenv("ANVIL_TEST_CLOCK"), O_RDONLY | O_CLOEXEC);
-    minutes = mmap(NULL, sizeof *minutes, PROT_READ, MAP_SHARED, file, 0);
+    minutes = mmap(nullptr, sizeof *minutes, PROT_READ, MAP_SHARED, file, 0);
     if (minutes == MAP_FAILED) abort();
     close(file);
     real_clock = dlsym(RTLD_NEXT, "clock_gettime");
@@ -24,7 +24,7 @@ __attribute__((constructor)) static void load(void) {
 
 int clock_gettime(clockid_t clock, struct timespec *now) {
     /* The constructors of other libraries may run first. */
-    if (real_clock == NULL) load();
+    if (real_clock == nullptr) load();
     int result = real_clock(clock, now);
     if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) now->tv_sec += 60L * *minutes;
     return result;
@@ -40,6 +40,6 @@ int gettimeofday(struct timeval *restrict result, void *restrict zone) {
 time_t time(time_t *result) {
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
-    if (result != NULL) *result = now.tv_sec;
+    if (result != nullptr) *result = now.tv_sec;
     return now.tv_sec;
 }

@@ -32,11 +32,11 @@ __attribute__((constructor)) static void hide_landlock(void) {
 
 static void delay(int fd) {
     const char *locks = getenv("ANVIL_TEST_SLOW_FLUSH");
-    if (locks == NULL || access(locks, F_OK) != 0) return;
+    if (locks == nullptr || access(locks, F_OK) != 0) return;
     char name[4096], path[4096] = {0};
     snprintf(name, sizeof name, "/proc/self/fd/%d", fd);
-    const char *drive = readlink(name, path, sizeof path - 1) > 0 ? strstr(path, DRIVE) : NULL;
-    if (drive == NULL) return;
+    const char *drive = readlink(name, path, sizeof path - 1) > 0 ? strstr(path, DRIVE) : nullptr;
+    if (drive == nullptr) return;
     snprintf(name, sizeof name, "%s/%d", locks, atoi(drive + strlen(DRIVE)));
     int lock = open(name, O_RDONLY | O_CREAT | O_CLOEXEC, 0666);
     while (flock(lock, LOCK_EX) != 0 && errno == EINTR) {}

@@ -102,7 +102,7 @@ class CoderSpeedTest {
         Path source = Path.of("src/test/native/limit.c").toAbsolutePath();
         assertThat(Files.exists(source)).isTrue();
         Path program = folder.resolve("limit");
-        run("gcc", "-O2", "-o", program.toString(), source.toString(), "-lisal");
+        run("gcc", "-std=gnu23", "-O2", "-o", program.toString(), source.toString(), "-lisal");
         return program;
     }
 

@@ -103,13 +103,18 @@ final class AcmeClient {
         SSLContext tls = settings.trusted().context();
         return new Session(settings.directory(), new GenericAcmeProvider() {
             @Override
-            public Connection connect(URI directory, NetworkSettings network) {
-                return new CheckedConnection(new HttpConnector(network) {
-                    @Override
-                    public HttpClient.Builder createClientBuilder() {
-                        return super.createClientBuilder().sslContext(tls).followRedirects(HttpClient.Redirect.NEVER);
-                    }
-                });
+            public HttpClient createHttpClient(NetworkSettings network) {
+                return HttpClient.newBuilder()
+                        .sslContext(tls)
+                        .followRedirects(HttpClient.Redirect.NEVER)
+                        .connectTimeout(network.getTimeout())
+                        .proxy(network.getProxySelector())
+                        .build();
+            }
+
+            @Override
+            public Connection connect(URI directory, NetworkSettings network, HttpClient client) {
+                return new CheckedConnection(createHttpConnector(network, client));
             }
         });
     }

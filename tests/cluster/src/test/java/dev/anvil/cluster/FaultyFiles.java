@@ -38,13 +38,13 @@ final class FaultyFiles {
 
     /** Compiles the resource {@code NAME.c}, and returns the library. */
     static Path compile(Path folder, String name) {
-        assumeTrue(Tool.isInstalled("gcc"), "gcc is not installed (Debian: apt install gcc)");
+        assumeTrue(Tool.isInstalled("gcc"), "GCC 16 is not installed");
         String file = name + ".c";
         try (InputStream source = Objects.requireNonNull(FaultyFiles.class.getResourceAsStream("/" + file), file)) {
             Files.copy(source, folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
             Path library = folder.resolve("lib" + name + ".so");
             new Tool(folder, Map.of())
-                    .run("gcc", "-shared", "-fPIC", "-O1", "-o", library.toString(), file, "-ldl")
+                    .run("gcc", "-std=gnu23", "-shared", "-fPIC", "-O1", "-o", library.toString(), file, "-ldl")
                     .succeeded();
             return library;
         } catch (IOException e) {

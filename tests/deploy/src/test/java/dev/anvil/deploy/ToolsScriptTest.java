@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The downloads of the script {@code anvil} on a machine without a JDK 25 and Maven, from a server on this one. */
 @RunsIn(Level.CI)
@@ -63,7 +65,7 @@ class ToolsScriptTest {
     void downloadsAJdkAndMavenOnce() throws Exception {
         publishJdk(Commands.run("sha256sum", archive.toString()).substring(0, 64));
 
-        assertThat(fetchTools()).contains("a JDK 25 is required", "Maven is required", "status 0");
+        assertThat(fetchTools()).contains("a JDK 25 is required", "Maven 3.10 is required", "status 0");
         assertThat(folder.resolve("tools/jdk/release")).hasContent("unpacked");
         assertThat(folder.resolve("tools/maven/release")).hasContent("unpacked");
         assertThat(fetchTools()).contains("status 0").doesNotContain("downloading");
@@ -75,6 +77,23 @@ class ToolsScriptTest {
 
         assertThat(fetchTools()).contains("failed: the checksum of", "status 1");
         assertThat(folder.resolve("tools")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.8.7, false", "3.9.12, false", "3.10.3, true", "4.0.0, true"})
+    void olderMavenCountsAsMissing(String version, boolean accepted) throws Exception {
+        Path mvn = Files.writeString(folder.resolve("mvn"), "#!/bin/sh\necho 'Apache Maven " + version + " (abc)'\n");
+        assertThat(mvn.toFile().setExecutable(true)).isTrue();
+
+        String answer = Commands.run(
+                "bash",
+                "-c",
+                "PATH=$2:$PATH; . \"$1\"; has_maven && echo true || echo false",
+                "anvil",
+                DeployFolder.root().resolve("launcher/tools.sh").toString(),
+                folder.toString());
+
+        assertThat(answer.strip()).isEqualTo(String.valueOf(accepted));
     }
 
     /** The response of Adoptium's API, with the fields whose names are similar to those that are needed. */

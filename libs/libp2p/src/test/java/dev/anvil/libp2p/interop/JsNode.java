@@ -29,7 +29,7 @@ final class JsNode implements AutoCloseable {
     private final Multiaddr address;
 
     JsNode() throws IOException, InterruptedException {
-        process = new ProcessBuilder("node", "--import", "./polyfill.mjs", "node.mjs")
+        process = new ProcessBuilder("node", "node.mjs")
                 .directory(FOLDER.toFile())
                 .redirectError(FOLDER.resolve("node.log").toFile())
                 .start();
@@ -45,7 +45,7 @@ final class JsNode implements AutoCloseable {
      */
     static void install() throws IOException, InterruptedException {
         Files.createDirectories(FOLDER);
-        for (String file : List.of("package.json", "package-lock.json", "node.mjs", "polyfill.mjs")) {
+        for (String file : List.of("package.json", "package-lock.json", "node.mjs")) {
             Files.copy(SOURCE.resolve(file), FOLDER.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }
         Path log = FOLDER.resolve("npm.log");

@@ -269,7 +269,7 @@ class IdentityProviderIT {
                         "mvn",
                         "-B",
                         "-q",
-                        "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack",
+                        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack",
                         "-Dartifact=org.keycloak:keycloak-quarkus-dist:" + KEYCLOAK_VERSION + ":zip",
                         "-DoutputDirectory=" + folder,
                         "-DmarkersDirectory=" + folder)
