@@ -15,6 +15,7 @@ public interface DatabaseNetwork {
      * Offers a service to other nodes.
      *
      * @param urgentMethod the full name of a method whose calls must not wait behind other work
+     * @param relayMethod the full name of a method whose callbacks only pass messages on, and never block
      */
-    void serve(BindableService service, String urgentMethod);
+    void serve(BindableService service, String urgentMethod, String relayMethod);
 }

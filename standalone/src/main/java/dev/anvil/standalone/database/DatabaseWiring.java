@@ -78,9 +78,10 @@ public final class DatabaseWiring {
     private record Network(Optional<String> address, ServiceChannelFactory channels, InterNodeGrpcServer server)
             implements DatabaseNetwork {
         @Override
-        public void serve(BindableService service, String urgentMethod) {
+        public void serve(BindableService service, String urgentMethod, String relayMethod) {
             server.add(service);
             server.answerWithoutDelay(urgentMethod);
+            server.runOnEventLoop(relayMethod);
         }
     }
 

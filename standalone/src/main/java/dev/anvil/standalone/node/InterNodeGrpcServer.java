@@ -1,7 +1,6 @@
 package dev.anvil.standalone.node;
 
 import com.google.protobuf.Empty;
-import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
@@ -34,7 +33,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -51,16 +49,12 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     /** Excludes the health service, which every server has. */
     private static final String OWN_SERVICES = "anvil.";
 
-    /** Its callbacks only pass messages on, so a thread of their own would be a needless hop for each statement. */
-    private static final String TUNNEL_METHOD =
-            FailoverServiceGrpc.getConnectMethod().getFullMethodName();
-
     /** A virtual thread would wait behind the requests of a busy node, until the lease of the primary has expired. */
     private static final Executor STATUS_THREAD = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("catalogue-answers").factory());
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
-    private final Set<String> statusMethods = ConcurrentHashMap.newKeySet();
+    private final Map<String, Executor> executors = new ConcurrentHashMap<>();
     private final SharedPortListener sharedPort = new SharedPortListener();
     private final ServiceCredential credential;
     private volatile @Nullable Server server;
@@ -97,7 +91,12 @@ public final class InterNodeGrpcServer implements AutoCloseable {
 
     /** Answers the method with this full name on a thread that serves no requests. It must not block. */
     public void answerWithoutDelay(String method) {
-        statusMethods.add(method);
+        executors.put(method, STATUS_THREAD);
+    }
+
+    /** Saves a change of thread for each message of the method with this full name. It must not block. */
+    public void runOnEventLoop(String method) {
+        executors.put(method, Runnable::run);
     }
 
     /** From now on an unknown method is not implemented. Before, its service may be about to start. */
@@ -162,11 +161,7 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     }
 
     private Executor executorOf(ServerCall<?, ?> call, Metadata unused) {
-        String method = call.getMethodDescriptor().getFullMethodName();
-        if (method.equals(TUNNEL_METHOD)) {
-            return Runnable::run;
-        }
-        return statusMethods.contains(method) ? STATUS_THREAD : Thread::startVirtualThread;
+        return executors.getOrDefault(call.getMethodDescriptor().getFullMethodName(), Thread::startVirtualThread);
     }
 
     private static ServerMethodDefinition<Empty, Empty> starting(String method) {

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads units over a socket. Those that the reader has not requested yet wait in the buffers of the system. If the socket
- * breaks or is silent, gRPC reads the rest, and so decides whether the drive is to blame.
+ * Reads units over a socket. Those that the reader has not requested yet wait in the buffers of the system. If the
+ * socket breaks or is silent, gRPC reads the rest, and so decides whether the drive is to blame.
  */
 final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
     private static final int WINDOW = SocketLimit.SOCKET_LIMIT_WINDOW_UNITS_VALUE;

@@ -142,7 +142,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
             DatabaseUrls urls = DatabaseUrls.read(folder.databases()).orElseThrow();
             options.settings().rememberExternalDatabases();
             service.reportMove(urls);
-            network.serve(service, FailoverGrpcService.STATUS_METHOD);
+            network.serve(service, FailoverGrpcService.STATUS_METHOD, FailoverGrpcService.TUNNEL_METHOD);
             // The instance may have been killed before it had stopped the included server.
             MemberPostgres.killAny(new PostgresFolder(folder.postgres()));
             return new External(urls);
@@ -166,7 +166,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
             ReplicatedPostgres.withdraw(options, secrets);
         }
         MemberOptions member = new MemberOptions(options, network.address().orElseThrow(), network.channels());
-        network.serve(service, FailoverGrpcService.STATUS_METHOD);
+        network.serve(service, FailoverGrpcService.STATUS_METHOD, FailoverGrpcService.TUNNEL_METHOD);
         CatalogueNodeStart.SingleStart single = new CatalogueNodeStart.SingleStart() {
             @Override
             public SinglePrimary run() throws IOException, InterruptedException {

@@ -30,6 +30,9 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
     public static final String STATUS_METHOD =
             FailoverServiceGrpc.getExchangeStatusMethod().getFullMethodName();
 
+    public static final String TUNNEL_METHOD =
+            FailoverServiceGrpc.getConnectMethod().getFullMethodName();
+
     private static final Logger LOG = LoggerFactory.getLogger(FailoverGrpcService.class);
 
     /** The part of this node that knows the catalogue. */
