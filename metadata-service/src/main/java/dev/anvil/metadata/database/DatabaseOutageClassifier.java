@@ -2,9 +2,9 @@ package dev.anvil.metadata.database;
 
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.PermissionDeniedDataAccessException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.dao.TransientDataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.TransactionException;
 
@@ -22,7 +22,7 @@ public final class DatabaseOutageClassifier {
         return switch (failure) {
             case ConcurrencyFailureException _ -> false;
             case UncategorizedSQLException e -> READ_ONLY.equals(SqlState.of(e));
-            case BadSqlGrammarException e -> isOnReadOnlyDisk(e);
+            case PermissionDeniedDataAccessException e -> isOnReadOnlyDisk(e);
             case DataAccessResourceFailureException _ -> true;
             case TransientDataAccessException _ -> true;
             case RecoverableDataAccessException _ -> true;
@@ -32,7 +32,7 @@ public final class DatabaseOutageClassifier {
     }
 
     /** PostgreSQL reports this with the code of a missing privilege, so only the message tells them apart. */
-    private static boolean isOnReadOnlyDisk(BadSqlGrammarException failure) {
+    private static boolean isOnReadOnlyDisk(PermissionDeniedDataAccessException failure) {
         return INSUFFICIENT_PRIVILEGE.equals(SqlState.of(failure))
                 && String.valueOf(failure.getMostSpecificCause().getMessage()).contains("Read-only file system");
     }

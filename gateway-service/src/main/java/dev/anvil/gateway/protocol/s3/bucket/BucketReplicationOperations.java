@@ -153,6 +153,7 @@ final class BucketReplicationOperations implements S3OperationProvider {
     private static String prefix(XmlElement filter) {
         XmlElement conditions = filter.child("And").orElse(filter);
         conditions.refuse("Tag", "Select the objects by a prefix.");
+        conditions.refuse("Not", "Select the objects by a prefix.");
         return conditions.text("Prefix").orElse("");
     }
 
