@@ -120,7 +120,9 @@ class CompareStoresCommandTest {
                 .containsPattern("; HEAD 4 KiB, 32 clients( ; [0-9.,]+){3} ;")
                 .contains("; Milliseconds: p50 / p99 / p99.9 ; ours ; another ;");
         assertThat(folder.resolve("chart.svg")).content().contains(">HEAD 4 KiB, 32 clients<", ">another<");
-        assertThat(err.toString()).contains("warming up: another, pass 1").doesNotContain("pass 2");
+        assertThat(err.toString())
+                .contains("warming up: another, objects of 4 KiB, 32 clients, pass 1")
+                .doesNotContain("pass 2");
         assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
     }
 
