@@ -24,6 +24,9 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
 
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(6);
 
+    /** When Linux has used up its memory for TCP, it reports sockets as writable that accept nothing. */
+    private static final Duration FUTILE_ATTEMPT_PAUSE = Duration.ofSeconds(1);
+
     /** A paused download keeps the content of a deleted object on the drives. */
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
@@ -118,12 +121,17 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
             return;
         }
         long start = System.nanoTime();
-        do {
+        for (boolean sent = false; !sent; ) {
             if (System.nanoTime() - start > MAX_PAUSE.toNanos()) {
                 throw new SocketTimeoutException("the client has paused for more than " + MAX_PAUSE);
             }
-            exchange.awaitRoom(PROBE_INTERVAL, transfer);
-        } while (!exchange.trySend(rest, 0, transfer));
+            boolean reported = exchange.awaitRoom(PROBE_INTERVAL, transfer);
+            int before = rest[0].remaining();
+            sent = exchange.trySend(rest, 0, transfer);
+            if (reported && !sent && rest[0].remaining() == before) {
+                exchange.pause(FUTILE_ATTEMPT_PAUSE, transfer);
+            }
+        }
         pace.resume(permit, start);
     }
 

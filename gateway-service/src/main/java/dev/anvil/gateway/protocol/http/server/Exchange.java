@@ -333,11 +333,22 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         }
     }
 
-    /** Waits until the client has read most of what was sent, for at most this time. */
-    public final void awaitRoom(Duration timeout, SlowTransferDetector transfer) throws IOException {
+    /** Waits until the client has read most of what was sent. Returns false after the timeout. */
+    public final boolean awaitRoom(Duration timeout, SlowTransferDetector transfer) throws IOException {
         loan.lend(Loan.NOTHING);
         onLoop(this::reportWhenDrained);
-        var _ = waitForClient(timeout.toNanos(), transfer, () -> loan.awaitSent(timeout.toNanos()));
+        return waitForClient(timeout.toNanos(), transfer, () -> loan.awaitSent(timeout.toNanos()));
+    }
+
+    /** Waits for this time whatever the socket reports, unless the connection ends or the transfer is aborted. */
+    public final void pause(Duration time, SlowTransferDetector transfer) throws IOException {
+        long end = System.nanoTime() + time.toNanos();
+        var _ = waitForClient(time.toNanos(), transfer, () -> {
+            do {
+                loan.lend(Loan.NOTHING);
+            } while (loan.awaitSent(end - System.nanoTime()) && !loan.isComplete() && end - System.nanoTime() > 0);
+            return true;
+        });
     }
 
     private interface Wait {

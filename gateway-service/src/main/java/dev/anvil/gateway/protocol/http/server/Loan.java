@@ -107,6 +107,15 @@ final class Loan {
         }
     }
 
+    boolean isComplete() {
+        lock.lock();
+        try {
+            return complete;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     long remaining() {
         lock.lock();
         try {
