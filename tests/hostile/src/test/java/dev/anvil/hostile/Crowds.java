@@ -122,7 +122,7 @@ abstract class Crowds {
     @ValueSource(strings = {"signed", "presigned", "anonymous"})
     void twoThousandSlowDownloadsAreServed(String kind) throws Exception {
         String request = get(kind, "large");
-        long completedBefore = completedDownloads();
+        long servedBefore = servedDownloads();
         Semaphore starting = new Semaphore(200);
         CountDownLatch running = new CountDownLatch(2_000);
         gather(2_000, number -> {
@@ -146,9 +146,7 @@ abstract class Crowds {
             }
         });
         awaitArrival(running);
-        // The sockets of a proxy can take a whole download.
-        await().untilAsserted(() ->
-                assertThat(parked() + completedDownloads() - completedBefore).isGreaterThanOrEqualTo(2_000));
+        await().untilAsserted(() -> assertThat(servedDownloads() - servedBefore).isGreaterThanOrEqualTo(2_000));
         measure(kind + " downloads");
         disperse();
     }
@@ -158,8 +156,8 @@ abstract class Crowds {
         int length = 1_200_000;
         String etag = HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(Arrays.copyOf(CONTENT, length)));
         Semaphore starting = new Semaphore(200);
-        CountDownLatch running = new CountDownLatch(1_000);
-        gather(1_000, number -> {
+        CountDownLatch running = new CountDownLatch(slowUploads());
+        gather(slowUploads(), number -> {
             starting.acquire();
             try (CrowdClient client = connect()) {
                 client.send(put("/crowd/upload-" + number, length));
@@ -180,7 +178,7 @@ abstract class Crowds {
             }
         });
         awaitArrival(running);
-        awaitParked(1_000);
+        awaitParked(slowUploads());
         measure("uploads");
         disperse();
     }
@@ -236,12 +234,17 @@ abstract class Crowds {
         await().untilAsserted(() -> assertThat(parked()).isGreaterThanOrEqualTo(transfers));
     }
 
-    private static long parked() throws IOException {
+    static long parked() throws IOException {
         return WatchersIT.metric(up, "anvil_s3_requests_parked");
     }
 
-    private static long completedDownloads() throws IOException {
-        return WatchersIT.metric(up, "anvil_s3_requests_seconds_count{code=\"-\",operation=\"GetObject\"");
+    /** Counts the slow downloads that the gateway has not aborted. */
+    long servedDownloads() throws IOException {
+        return parked();
+    }
+
+    int slowUploads() {
+        return 1_000;
     }
 
     void measure(String crowd) throws Exception {

@@ -4,6 +4,7 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.ProxyKind;
 import dev.anvil.testkit.RunningProxy;
 import dev.anvil.testkit.RunsIn;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,21 @@ class ProxiedCrowdsIT extends Crowds {
         Path data = folder.resolve("data");
         proxy = SuiteCertificate.startProxy(kind, data, up(data, Map.of("ANVIL_TRUSTED_PROXIES", "127.0.0.1")));
         prepare(proxy.endpoint(), kind.name());
+    }
+
+    /** A proxy takes megabytes of each download, so some of them keep their permits, or are complete. */
+    @Override
+    long servedDownloads() throws IOException {
+        return parked()
+                + WatchersIT.metric(up, "anvil_s3_requests_active")
+                + WatchersIT.metric(up, "anvil_s3_requests_waiting")
+                + WatchersIT.metric(up, "anvil_s3_requests_seconds_count{code=\"-\",operation=\"GetObject\"");
+    }
+
+    /** By HTTP/2, each upload is also charged for its window of 256 KiB. */
+    @Override
+    int slowUploads() {
+        return kind == ProxyKind.CADDY_ONE_PORT ? 600 : super.slowUploads();
     }
 
     @AfterParameterizedClassInvocation
