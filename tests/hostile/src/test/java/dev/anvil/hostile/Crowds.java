@@ -260,7 +260,11 @@ abstract class Crowds {
                 way, members.size(), crowd, heap, charged, resident, beside, usual);
         assertThat(heap).as(() -> Footprint.largestClasses(process())).isLessThan(charged + OTHER_HEAP_MIB);
         assertThat(resident).isLessThan(MAX_RESIDENT_MIB);
-        Latency.assertAtMost("A small GET beside the " + crowd, beside, usual.multipliedBy(5));
+        Latency.assertAtMost("A small GET beside the " + crowd, beside, limitBesideACrowd());
+    }
+
+    Duration limitBesideACrowd() {
+        return usual.multipliedBy(5);
     }
 
     void disperse() throws Exception {

@@ -6,6 +6,7 @@ import dev.anvil.testkit.RunningProxy;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -39,6 +40,12 @@ class ProxiedCrowdsIT extends Crowds {
                 + WatchersIT.metric(up, "anvil_s3_requests_active")
                 + WatchersIT.metric(up, "anvil_s3_requests_waiting")
                 + WatchersIT.metric(up, "anvil_s3_requests_seconds_count{code=\"-\",operation=\"GetObject\"");
+    }
+
+    /** The sockets of the proxy use up the memory that Linux has for TCP, which slows every connection down. */
+    @Override
+    Duration limitBesideACrowd() {
+        return Duration.ofMillis(100);
     }
 
     /** By HTTP/2, each upload is also charged for its window of 256 KiB. */
