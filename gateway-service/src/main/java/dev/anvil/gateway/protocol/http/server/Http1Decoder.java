@@ -12,13 +12,16 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the requests of one connection with Netty's parser, and refuses what that parser lets pass: other separators
- * and versions in the request line, heads that are too large as a whole, and endless chunk extensions.
+ * and versions in the request line, heads that are too large as a whole, and invalid or endless chunk extensions.
  *
  * <p>The parser is not a handler of the pipeline, because it would then decode all pipelined requests at once. After an
  * exception the start of the next request is unknown, and the connection must be closed.
@@ -31,6 +34,15 @@ final class Http1Decoder {
 
     /** The parser keeps a buffer as large as its longest line, which an idle connection must not have. */
     private static final int MAX_KEPT_BYTES = 2 << 10;
+
+    private static final String TOKEN = "[-!#$%&'*+.^_`|~0-9A-Za-z]++";
+
+    /** Those of RFC 9112, without white space and escapes, which no client sends and proxies read differently. */
+    private static final Pattern EXTENSIONS =
+            Pattern.compile("(?:;" + TOKEN + "(?:=(?:" + TOKEN + "|\"[ !#-\\[\\]-~]*+\"))?+)++");
+
+    private static final int MAX_SIZE_DIGITS = 16;
+    private static final int LINE_BREAK_BYTES = 2;
 
     private static final String UNREADABLE = "An error occurred when parsing the HTTP request.";
     private static final HttpDecoderConfig CONFIG = new HttpDecoderConfig()
@@ -50,6 +62,9 @@ final class Http1Decoder {
     private int fields;
     private boolean inBody;
     private long extraBytes;
+
+    /** The bytes of the body before the size line of the next chunk. More than a body has, if none follows. */
+    private long untilSizeLine;
 
     private final class Parser extends HttpRequestDecoder {
         Parser() {
@@ -139,6 +154,7 @@ final class Http1Decoder {
         require(lineBytes == head.method().length() + request.uri().length() + "  HTTP/1.1".length());
         // Netty expects eight bytes after the head of an obsolete WebSocket handshake.
         require(inBody == (head.length() != 0));
+        untilSizeLine = head.length() == RequestHead.UNKNOWN_LENGTH ? 0 : Long.MAX_VALUE;
         if (!inBody) {
             endRequest();
         }
@@ -153,7 +169,11 @@ final class Http1Decoder {
     /** Passes on the part of the current body that the input contains. */
     void readBody(ChannelHandlerContext context, ByteBuf input, BodySink sink) throws MalformedBodyException {
         for (int consumed = 1; inBody && consumed > 0 && input.isReadable(); ) {
+            if (untilSizeLine == 0) {
+                untilSizeLine = checkSizeLine(input);
+            }
             consumed = parser.step(context, input);
+            untilSizeLine -= consumed;
             extraBytes += consumed;
             if (consumed == 0 && extraBytes + input.readableBytes() > MAX_EXTRA_BYTES) {
                 throw new MalformedBodyException();
@@ -163,6 +183,34 @@ final class Http1Decoder {
                 pass((HttpContent) messages.removeFirst(), sink);
             }
         }
+    }
+
+    /** Returns the distance to the next size line, or 0 if this one is incomplete, and so is not consumed either. */
+    private static long checkSizeLine(ByteBuf input) throws MalformedBodyException {
+        int start = input.readerIndex();
+        int lineFeed = input.indexOf(start, input.writerIndex(), (byte) '\n');
+        if (lineFeed < 0) {
+            return 0;
+        }
+        int at = start;
+        long size = 0;
+        for (; at - start < MAX_SIZE_DIGITS && HexFormat.isHexDigit(input.getByte(at)); at++) {
+            size = size << 4 | HexFormat.fromHexDigit(input.getByte(at));
+        }
+        int rest = lineFeed - 1 - at;
+        boolean valid = at > start
+                && size >= 0
+                && size <= Integer.MAX_VALUE
+                && (rest == 0
+                        || (rest > 0
+                                && rest <= MAX_EXTRA_BYTES
+                                && EXTENSIONS
+                                        .matcher(input.getCharSequence(at, rest, StandardCharsets.ISO_8859_1))
+                                        .matches()));
+        if (!valid) {
+            throw new MalformedBodyException();
+        }
+        return size == 0 ? Long.MAX_VALUE : lineFeed + 1L - start + size + LINE_BREAK_BYTES;
     }
 
     private void pass(HttpContent piece, BodySink sink) throws MalformedBodyException {

@@ -63,11 +63,14 @@ class Http1ParserFuzzIT {
             put("Content-Length: 3", "abc"),
             put("Content-Length: " + LAST.length(), LAST),
             put(CHUNKED, CHUNKS),
+            put(CHUNKED, "003;a;b=\"c; d\"\r\nabc\r\n0;e=f\r\n\r\n"),
             put(CHUNKED, "3;name=value\r\nabc\r\nA\r\n0123456789\r\n0\r\nx-amz-checksum-crc32: AAAAAA==\r\n\r\n"));
 
     /** Netty's parser alone accepts these. */
     private static final List<String> ACCEPTED_BY_NETTY = List.of(
             put("Transfer-Encoding: gzip, chunked", CHUNKS),
+            put(CHUNKED, "3;\r\nabc\r\n0\r\n\r\n"),
+            put(CHUNKED, "3\r\nabc\r\n0;a=\r\n\r\n"),
             put(CHUNKED, ("1;" + "e".repeat(4_000) + "\r\na\r\n").repeat(250) + "0\r\n\r\n"),
             "GET / HTTP/1.1\r\n\r\n",
             "GET / HTTP/1.1\r\n" + HOST + "Host: other\r\n\r\n",
