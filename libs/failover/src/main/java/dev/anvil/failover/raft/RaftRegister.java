@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -47,6 +48,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.function.CheckedSupplier;
@@ -221,8 +224,7 @@ public final class RaftRegister implements Closeable {
         requireSpace();
         return switch (kind) {
             case REQUEST_VOTE -> oneAtATime(() -> vote(RequestVoteRequestProto.parseFrom(message)));
-            case APPEND_ENTRIES ->
-                oneAtATime(() -> server.appendEntries(postponeCommit(AppendEntriesRequestProto.parseFrom(message))));
+            case APPEND_ENTRIES -> oneAtATime(() -> append(AppendEntriesRequestProto.parseFrom(message)));
             case INSTALL_SNAPSHOT ->
                 server.installSnapshot(InstallSnapshotRequestProto.parseFrom(message))
                         .toByteArray();
@@ -248,6 +250,20 @@ public final class RaftRegister implements Closeable {
                     .getStorageDir()
                     .getCurrentDir()
                     .toPath());
+        }
+    }
+
+    /**
+     * A server of Ratis 3.3.0 that stops never answers a call whose entries it has not stored yet. An interrupt does
+     * not end the wait, because no other call may begin while the entries can still be stored.
+     */
+    private MessageLite append(AppendEntriesRequestProto request) throws IOException {
+        try {
+            return (MessageLite)
+                    CompletableFuture.anyOf(server.appendEntriesAsync(postponeCommit(request)), register.stopped)
+                            .join();
+        } catch (CompletionException e) {
+            throw IOUtils.asIOException(JavaUtils.unwrapCompletionException(e));
         }
     }
 
@@ -345,6 +361,9 @@ public final class RaftRegister implements Closeable {
 
     private static final class Register extends BaseStateMachine {
         private final Consumer<Roster> accepted;
+        /** Fails when the server has stopped, whether it was closed or has closed itself. */
+        private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
         private volatile Optional<Roster> value = Optional.empty();
         private volatile boolean logFailed;
 
@@ -360,6 +379,11 @@ public final class RaftRegister implements Closeable {
         @Override
         public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
             logFailed = true;
+        }
+
+        @Override
+        public void close() {
+            stopped.completeExceptionally(new IOException("the Raft server of this member has stopped"));
         }
 
         @Override

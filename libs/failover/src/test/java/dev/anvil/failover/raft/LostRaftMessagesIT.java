@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork.Kind;
+import dev.anvil.testkit.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -167,6 +169,33 @@ class LostRaftMessagesIT {
 
                 assertThat(List.of(confirms.get(), votes.get())).contains(false);
             }
+        }
+    }
+
+    /** The disk hangs only to keep the entry unstored. On any disk, a stop can come between a call and its write. */
+    @Test
+    void aFollowerThatStopsEndsTheCallWhoseEntryItHasNotStored() throws Exception {
+        LoopDisk.assumeLoopDevices();
+        LoopDisk disk = new LoopDisk(folder.resolve("image"), folder.resolve("first"));
+        disk.mount();
+        FutureTask<Boolean> call = new FutureTask<>(() -> append(1, 1));
+        try (ExecutorService operator = Executors.newSingleThreadExecutor()) {
+            start("first");
+            assertThat(append(0, 1)).isTrue();
+            disk.hang();
+            try {
+                Thread leader = Thread.ofPlatform().daemon().start(call);
+                await().atMost(LIMIT).until(() -> leader.getState() == Thread.State.WAITING);
+
+                var _ = operator.submit(() -> catchIOException(this::stop));
+
+                assertThat(call).failsWithin(LIMIT).withThrowableThat().withMessageContaining("has stopped");
+            } finally {
+                disk.resume();
+            }
+        } finally {
+            stop();
+            disk.unmount();
         }
     }
 
