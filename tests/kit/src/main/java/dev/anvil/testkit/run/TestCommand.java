@@ -46,6 +46,11 @@ final class TestCommand {
             "-Dspring-boot.build-info.skip",
             "-Dspotless.check.skip");
 
+    /** A test that hangs, also while it cleans up, fails with the stacks of all threads instead of stalling the run. */
+    private static final List<String> END_HANGING_TESTS = List.of(
+            "-Djunit.jupiter.execution.timeout.default=20m",
+            "-Djunit.jupiter.execution.timeout.threaddump.enabled=true");
+
     private final Path root;
     private final String maven;
     private final Options options;
@@ -242,6 +247,9 @@ final class TestCommand {
                 "-D" + Seed.PROPERTY + "=" + options.seed()));
         if (!options.analyses()) {
             command.addAll(List.of("-Danvil.quick-build", "-Dspotless.check.skip=" + !onlyRules));
+        }
+        if (selection.levels().stream().noneMatch(Level::isLong)) {
+            command.addAll(END_HANGING_TESTS);
         }
         command.addAll(selection.mavenOptions());
         command.addAll(properties);
