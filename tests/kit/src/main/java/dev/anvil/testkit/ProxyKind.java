@@ -111,7 +111,8 @@ public enum ProxyKind {
                                 "HOME=" + folder,
                                 "XDG_DATA_HOME=" + folder,
                                 "XDG_CONFIG_HOME=" + folder,
-                                "ANVIL_NAME=https://localhost:" + port,
+                                "ANVIL_NAME=localhost",
+                                "ANVIL_PORT=" + port,
                                 "ANVIL_TLS=" + folder.resolve(CERTIFICATE) + " " + folder.resolve(KEY)),
                         Stream.of(variables),
                         Stream.of(
