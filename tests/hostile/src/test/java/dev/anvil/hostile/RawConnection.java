@@ -1,6 +1,7 @@
 package dev.anvil.hostile;
 
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -93,6 +94,19 @@ final class RawConnection implements AutoCloseable {
             socket.getInputStream().skipNBytes(1);
         }
         return head.toString();
+    }
+
+    /** Reads a response without a body in large pieces, so that an attacker needs less time for it than the server. */
+    void skipResponseHead(Duration patience) throws IOException {
+        socket.setSoTimeout((int) patience.toMillis());
+        byte[] piece = new byte[1_024];
+        for (String head = ""; !head.endsWith("\r\n\r\n"); ) {
+            int count = socket.getInputStream().read(piece);
+            if (count < 0) {
+                throw new EOFException("the connection was closed");
+            }
+            head += new String(piece, 0, count, StandardCharsets.ISO_8859_1);
+        }
     }
 
     private String firstLine(Duration patience) throws IOException {

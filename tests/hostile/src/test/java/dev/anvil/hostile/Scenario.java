@@ -76,6 +76,7 @@ enum Scenario {
                     _ -> target.head("GET /ready").repeat(4_000),
                     ""),
             "http HealthCheckHandler"),
+    CHEAP_REQUESTS(ANONYMOUS, "processors for requests that need no permit", (target, _) -> new CheapRequests(target)),
     OPEN_CALLS(
             ANONYMOUS,
             "gRPC calls without a token that stay open",

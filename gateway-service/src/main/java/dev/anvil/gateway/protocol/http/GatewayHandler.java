@@ -7,6 +7,7 @@ import dev.anvil.gateway.protocol.http.server.RequestHandler;
 import dev.anvil.gateway.protocol.s3.ErrorResponseXml;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.ClientIdentity;
 import dev.anvil.runtime.request.RequestIdContext;
 import dev.anvil.runtime.trace.RequestTracer;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -101,11 +102,21 @@ final class GatewayHandler implements RequestHandler {
         newWriter(exchange, state).writeError(errorResponse(error, exchange, state));
     }
 
+    @Override
+    public String networkOf(Exchange exchange) {
+        return ClientIdentity.networkOf(addressOf(exchange));
+    }
+
+    private String addressOf(Exchange exchange) {
+        return clients.addressOf(exchange.peer().address(), exchange.request().fields()::getAll);
+    }
+
     private HttpRequestState newState(Exchange exchange) {
-        String client =
-                clients.addressOf(exchange.peer().address(), exchange.request().fields()::getAll);
         return new HttpRequestState(
-                ids.next(), client, System.nanoTime(), admission.transfer(exchange::abort, exchange.cost()));
+                ids.next(),
+                addressOf(exchange),
+                System.nanoTime(),
+                admission.transfer(exchange::abort, exchange.cost()));
     }
 
     private ResponseWriter newWriter(Exchange exchange, HttpRequestState state) {

@@ -55,7 +55,8 @@ public record ClientIdentity(Kind kind, @Nullable UserId user, String address) {
         return new ClientIdentity(kind, user, "");
     }
 
-    static String networkOf(String ipAddress) {
+    /** Returns an IPv4 address as it is, and the network of an IPv6 address. */
+    public static String networkOf(String ipAddress) {
         if (ipAddress.indexOf(':') < 0) {
             return ipAddress;
         }

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,8 +58,6 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
 
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
-    private static final ThreadFactory THREADS =
-            Thread.ofVirtual().name("request-", 0).factory();
 
     /**
      * The two ends of a connection.
@@ -134,11 +131,10 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         }
         memory.charge(headBytes);
         countWaiting(headBytes + OBJECT_BYTES);
-        THREADS.newThread(() -> {
-                    countWaiting(-headBytes - OBJECT_BYTES);
-                    run(memory);
-                })
-                .start();
+        server.threads().start(() -> server.handler().networkOf(this), () -> {
+            countWaiting(-headBytes - OBJECT_BYTES);
+            run(memory);
+        });
     }
 
     /** A thread is charged only now, since it has no stack while a burst of requests waits for the processors. */

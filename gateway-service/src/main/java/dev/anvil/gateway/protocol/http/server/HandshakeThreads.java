@@ -3,11 +3,6 @@ package dev.anvil.gateway.protocol.http.server;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.socket.BoundedConnectionSet;
 import io.netty.channel.Channel;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -21,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HandshakeThreads {
     private final ThreadPoolExecutor pool;
-    private final SequencedMap<String, SequencedSet<Runnable>> waiting = new LinkedHashMap<>();
+    private final AddressQueue<Runnable> waiting = new AddressQueue<>();
     private int running;
 
     HandshakeThreads(String name, int threads) {
@@ -50,7 +45,7 @@ final class HandshakeThreads {
     }
 
     synchronized void add(String address, Runnable task) {
-        waiting.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(task);
+        waiting.add(address, task);
         if (running < pool.getMaximumPoolSize()) {
             running++;
             pool.execute(this::runAll);
@@ -58,7 +53,7 @@ final class HandshakeThreads {
     }
 
     private synchronized void remove(String address, Runnable task) {
-        waiting.computeIfPresent(address, (_, tasks) -> tasks.remove(task) && tasks.isEmpty() ? null : tasks);
+        waiting.remove(address, task);
     }
 
     /** Netty's tasks report their failures to their connections. */
@@ -69,15 +64,10 @@ final class HandshakeThreads {
     }
 
     private synchronized @Nullable Runnable next() {
-        Map.Entry<String, SequencedSet<Runnable>> first = waiting.pollFirstEntry();
-        if (first == null) {
+        if (waiting.isEmpty()) {
             running--;
             return null;
         }
-        Runnable task = first.getValue().removeFirst();
-        if (!first.getValue().isEmpty()) {
-            waiting.putLast(first.getKey(), first.getValue());
-        }
-        return task;
+        return waiting.removeNext();
     }
 }

@@ -27,6 +27,7 @@ final class HttpServer {
     private final Http2ConnectionLimiter http2Connections;
     private final SlowResponseAborter http2Responses;
     private final InstantSource clock;
+    private final RequestThreads threads = new RequestThreads();
     private volatile Date date = new Date(0, "");
 
     HttpServer(
@@ -81,6 +82,10 @@ final class HttpServer {
 
     RequestHandler handler() {
         return handler;
+    }
+
+    RequestThreads threads() {
+        return threads;
     }
 
     ClientConnectionSettings settings() {

@@ -9,4 +9,9 @@ public interface RequestHandler {
 
     /** Answers a request that is malformed or finds no memory. It runs on an event loop, and must not wait. */
     void refuse(Exchange exchange, S3ErrorException error);
+
+    /** Returns a text that is equal for all requests of one sender. It runs on an event loop, and must not wait. */
+    default String networkOf(Exchange exchange) {
+        return exchange.peer().address();
+    }
 }
