@@ -1,6 +1,7 @@
 package dev.anvil.runtime.request;
 
 import dev.anvil.model.RequestDurationHistogram;
+import dev.anvil.runtime.failure.GrpcStatusConverter;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -80,7 +81,12 @@ public final class GrpcCallMetricsInterceptor implements ServerInterceptor {
 
         @Override
         public void close(Status status, Metadata trailers) {
-            recordOnce(status.getCode());
+            // Any client can cause SlowDown, so it must not look like an outage in the status and the alerts.
+            boolean slowDown = !status.isOk()
+                    && GrpcStatusConverter.reason(trailers)
+                            .filter("SLOW_DOWN"::equals)
+                            .isPresent();
+            recordOnce(slowDown ? Status.Code.RESOURCE_EXHAUSTED : status.getCode());
             super.close(status, trailers);
         }
 

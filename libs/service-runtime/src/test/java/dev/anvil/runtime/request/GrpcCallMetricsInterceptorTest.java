@@ -3,6 +3,8 @@ package dev.anvil.runtime.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -62,6 +64,16 @@ class GrpcCallMetricsInterceptorTest {
     }
 
     @Test
+    void slowDownIsNotCountedAsAnOutage() {
+        for (String reason : List.of("SLOW_DOWN", "SLOW_DOWN", "NO_PRIMARY")) {
+            assertThatThrownBy(() -> ask(reason)).hasMessageContaining("UNAVAILABLE");
+        }
+
+        assertThat(timer("RESOURCE_EXHAUSTED").count()).isEqualTo(2);
+        assertThat(timer("UNAVAILABLE").count()).isOne();
+    }
+
+    @Test
     void measuresCancelledCalls() {
         ClientCall<HealthCheckRequest, HealthCheckResponse> call =
                 channel.newCall(HealthGrpc.getCheckMethod(), CallOptions.DEFAULT);
@@ -87,7 +99,10 @@ class GrpcCallMetricsInterceptorTest {
     private static final class Answering extends HealthGrpc.HealthImplBase {
         @Override
         public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
-            if (request.getService().isEmpty()) {
+            if (request.getService().matches("[A-Z_]+")) {
+                observer.onError(GrpcStatusConverter.toStatus(
+                        new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, request.getService(), "refused")));
+            } else if (request.getService().isEmpty()) {
                 observer.onError(Status.NOT_FOUND.asRuntimeException());
             } else {
                 observer.onNext(HealthCheckResponse.getDefaultInstance());
