@@ -279,11 +279,7 @@ final class RedundancyAssessment {
     private List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         if (!blobs.survives().isReadable()) {
-            findings.add(new Finding(
-                    Kind.OBJECTS_UNREADABLE,
-                    Severity.BAD,
-                    summary(),
-                    "Keep the missing disks: the objects return with them. `anvil admin verify` lists the objects."));
+            findings.add(new Finding(Kind.OBJECTS_UNREADABLE, Severity.BAD, summary(), adviceForUnreadableObjects()));
         }
         addDegradedObjects(findings);
         if (!drives.unlinked().isEmpty()) {
@@ -476,13 +472,17 @@ final class RedundancyAssessment {
                     .map(member -> member.place() + ": "
                             + (member.note().isEmpty() ? "its copy is not up to date" : member.note()) + ". ")
                     .collect(Collectors.joining());
-            findings.add(new Finding(
-                    Kind.CATALOGUE_COPIES,
-                    Severity.WARN,
-                    noFailover(server),
-                    reasons
-                            + "Do not stop another member. If the system disk of a member has failed, replace it and run"
-                            + " `anvil recover` there. If the whole machine is lost, add one with `anvil join`."));
+            findings.add(
+                    new Finding(
+                            Kind.CATALOGUE_COPIES,
+                            Severity.WARN,
+                            noFailover(server),
+                            onlyPrimaryIsUnready(server)
+                                    ? "Do not stop a member. This ends by itself. If it lasts, check that the members"
+                                            + " reach each other, and read anvil.log on the primary."
+                                    : reasons
+                                            + "Do not stop another member. If the system disk of a member has failed, replace it and run"
+                                            + " `anvil recover` there. If the whole machine is lost, add one with `anvil join`."));
         }
         if (server.clockDifferenceSeconds() > MAX_CLOCK_DIFFERENCE_SECONDS) {
             findings.add(new Finding(
@@ -493,6 +493,14 @@ final class RedundancyAssessment {
                     "The history and retention periods use the clock of the primary, so a failover would shift them."
                             + " Use NTP on all machines."));
         }
+    }
+
+    private String adviceForUnreadableObjects() {
+        return drives.missing() > 0
+                ? "Keep the missing disks: the objects return with them. `anvil admin verify` lists the objects."
+                : "No disk is missing, so their shards are damaged or gone. If the damage lies in different stripes, an"
+                        + " object can still be read, and is repaired. `anvil admin verify --contents` lists the objects"
+                        + " that are really lost.";
     }
 
     private String adviceForAbsentDrives() {
@@ -513,8 +521,12 @@ final class RedundancyAssessment {
                         .collect(Collectors.joining(", "));
     }
 
+    private static boolean onlyPrimaryIsUnready(CatalogueServer server) {
+        return !server.primaryProblem().isEmpty() && server.unreadyMembers().isEmpty();
+    }
+
     private static String noFailover(CatalogueServer server) {
-        if (!server.primaryProblem().isEmpty() && server.unreadyMembers().isEmpty()) {
+        if (onlyPrimaryIsUnready(server)) {
             return "The primary of the catalogue, " + server.host() + ", is not ready: " + server.primaryProblem();
         }
         return "The catalogue survives no further failure without "

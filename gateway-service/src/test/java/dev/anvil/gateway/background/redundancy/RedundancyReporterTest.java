@@ -173,6 +173,15 @@ class RedundancyReporterTest {
     }
 
     @Test
+    void adviceForUnreadableObjectsDependsOnWhetherADiskIsMissing() {
+        blobs = counted(1, group(7, -1, -1, Condition.UNREADABLE));
+        assertThat(reporter.report().findings().getFirst().text())
+                .contains("No disk is missing", "anvil admin verify --contents");
+        view = view(1, 6, false, 3);
+        assertThat(reporter.report().findings().getFirst().text()).contains("Keep the missing disks");
+    }
+
+    @Test
     void anUnfinishedCountIsAFinding() {
         blobs = counted(0.25, group(500, 0, 0, Condition.COMPLETE));
         expect(
@@ -393,6 +402,10 @@ class RedundancyReporterTest {
 
         assertThat(report.nodes()).isZero();
         assertThat(report.text()).contains("The primary of the catalogue, node0, is not ready: it cannot vote yet");
+        assertThat(report.warnings())
+                .extracting(Finding::text)
+                .anyMatch(advice -> advice.contains("reach each other"))
+                .noneMatch(advice -> advice.contains("anvil recover"));
     }
 
     private void expect(State state, String text, String... findings) {
