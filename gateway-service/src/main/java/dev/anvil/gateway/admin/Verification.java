@@ -146,6 +146,9 @@ final class Verification implements AutoCloseable {
                 damage.addMissing(missing(slot, shard, damaged.contains(shard)));
             } else if (comparison.silent().containsKey(shard.drive())) {
                 damage.setUnknown(damage.getUnknown() + 1);
+            } else if (blob.reported().contains(shard.shard())) {
+                // A drive forgets damage when it restarts, but the catalogue does not.
+                damage.addMissing(missing(slot, shard, true));
             } else {
                 damage.setPresent(damage.getPresent() + 1);
             }

@@ -142,7 +142,8 @@ class VerificationTest {
         answer(
                 BlobCatalogueGrpc.getListPlacementsMethod(),
                 _ -> ListPlacementsResponse.newBuilder()
-                        .addBlobs(BlobProtoConverter.message(new BlobPlacement(blob.blob(), 3, blob.shards())))
+                        .addBlobs(
+                                BlobProtoConverter.message(new BlobPlacement(blob.blob(), 3, blob.shards(), Set.of())))
                         .build());
         answer(
                 ShardServiceGrpc.getCheckShardsMethod(),
@@ -162,6 +163,27 @@ class VerificationTest {
         assertThat(verifyBlobs(new BlobStatus.Unknown()).getDamagedList())
                 .as("a blob that was deleted meanwhile")
                 .isEmpty();
+    }
+
+    @Test
+    void damageThatARestartedDriveHasForgottenIsTakenFromTheCatalogue() {
+        BlobLayout blob = store(NOW);
+        ShardId reported = blob.shard(1).orElseThrow().shard();
+        answer(
+                BlobCatalogueGrpc.getListPlacementsMethod(),
+                _ -> ListPlacementsResponse.newBuilder()
+                        .addBlobs(BlobProtoConverter.message(
+                                new BlobPlacement(blob.blob(), 3, blob.shards(), Set.of(reported))))
+                        .build());
+        answer(ShardServiceGrpc.getCheckShardsMethod(), _ -> CheckShardsResponse.getDefaultInstance());
+
+        VerifyBlobsResponse page = verifyBlobs(new BlobStatus.Live(blob, 0));
+
+        assertThat(page.getDamaged(0).getPresent()).isEqualTo(2);
+        assertThat(page.getDamaged(0).getMissingList())
+                .singleElement()
+                .returns(1, MissingShard::getSlot)
+                .returns(true, MissingShard::getDamaged);
     }
 
     @ParameterizedTest
@@ -274,7 +296,7 @@ class VerificationTest {
         answer(BlobCatalogueGrpc.getListPlacementsMethod(), request -> {
             ListPlacementsResponse.Builder page = ListPlacementsResponse.newBuilder();
             stored.stream()
-                    .map(blob -> BlobProtoConverter.message(new BlobPlacement(blob.blob(), 3, blob.shards())))
+                    .map(blob -> BlobProtoConverter.message(new BlobPlacement(blob.blob(), 3, blob.shards(), Set.of())))
                     .filter(blob ->
                             ByteString.unsignedLexicographicalComparator().compare(blob.getBlobId(), request.getAfter())
                                     > 0)

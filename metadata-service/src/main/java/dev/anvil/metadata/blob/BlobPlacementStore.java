@@ -26,7 +26,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The catalogue of blobs and their shard placements, for background workers. */
@@ -84,11 +87,16 @@ public final class BlobPlacementStore {
 
     private static BlobStatus.Live live(ResultSet row) throws SQLException {
         BlobLayout layout = BlobLayoutParser.parseBlob(row.getBytes("packed"));
-        Array reports = row.getArray("damaged_shards");
-        List<UUID> reported = reports == null ? List.of() : List.of((UUID[]) reports.getArray());
-        boolean damaged = layout.shards().values().stream()
-                .anyMatch(shard -> reported.contains(shard.shard().value()));
+        Set<ShardId> reported = reportedShards(row);
+        boolean damaged = layout.shards().values().stream().anyMatch(shard -> reported.contains(shard.shard()));
         return new BlobStatus.Live(layout, row.getInt("placement_version"), damaged);
+    }
+
+    private static Set<ShardId> reportedShards(ResultSet row) throws SQLException {
+        Array reports = row.getArray("damaged_shards");
+        return reports == null
+                ? Set.of()
+                : Stream.of((UUID[]) reports.getArray()).map(ShardId::new).collect(Collectors.toSet());
     }
 
     /**
@@ -210,14 +218,17 @@ public final class BlobPlacementStore {
     /** Placements of the live blobs after the given one, ordered by id. */
     public List<BlobPlacement> placements(@Nullable BlobId after, int limit) {
         return database.statement(jdbc -> jdbc.sql("""
-                        select blob_id, placement from blob
+                        select blob_id, placement, damaged_shards from blob
                         where state = blob_live() and blob_id > ? order by blob_id limit ?""")
                 .params(after == null ? new UUID(0, 0) : after.value(), limit)
                 .query((row, _) -> {
                     byte[] packed = row.getBytes("placement");
                     BlobId id = new BlobId(row.getObject("blob_id", UUID.class));
                     return new BlobPlacement(
-                            id, ShardPlacementCodec.slots(packed), ShardPlacementCodec.decode(id, packed));
+                            id,
+                            ShardPlacementCodec.slots(packed),
+                            ShardPlacementCodec.decode(id, packed),
+                            reportedShards(row));
                 })
                 .list());
     }

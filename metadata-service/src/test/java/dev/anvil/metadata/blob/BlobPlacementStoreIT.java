@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.UncommittedContent;
+import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -181,6 +182,9 @@ class BlobPlacementStoreIT {
         ShardPlacement repaired = fresh();
         CATALOGUE.blobs.replaceShards(RegionalCatalogue.repair(blob, 0, 0, repaired));
         reportDamage(repaired);
+        assertThat(CATALOGUE.blobs.placements(null, 100_000))
+                .flatMap(BlobPlacement::reported)
+                .contains(repaired.shard());
         assertThat(CATALOGUE.repairs()).filteredOn(blob::equals).hasSize(2);
         reportDamage(fresh());
     }

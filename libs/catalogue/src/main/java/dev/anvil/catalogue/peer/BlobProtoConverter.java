@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Converts blobs and the locations of their shards. */
 public final class BlobProtoConverter {
@@ -87,12 +88,16 @@ public final class BlobProtoConverter {
         return dev.anvil.metadata.v1.BlobPlacement.newBuilder()
                 .setBlobId(IdBytesConverter.of(placement.blob()))
                 .addAllShards(messages(placement.shards(), placement.slots()))
+                .addAllReportedShardIds(IdBytesConverter.ofShards(List.copyOf(placement.reported())))
                 .build();
     }
 
     public static BlobPlacement placement(dev.anvil.metadata.v1.BlobPlacement message) {
         return new BlobPlacement(
-                IdBytesConverter.blob(message.getBlobId()), message.getShardsCount(), shards(message.getShardsList()));
+                IdBytesConverter.blob(message.getBlobId()),
+                message.getShardsCount(),
+                shards(message.getShardsList()),
+                Set.copyOf(IdBytesConverter.shards(message.getReportedShardIdsList())));
     }
 
     public static dev.anvil.metadata.v1.BlobStatus message(BlobStatus status) {
