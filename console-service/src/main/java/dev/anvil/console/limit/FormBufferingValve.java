@@ -1,6 +1,5 @@
 package dev.anvil.console.limit;
 
-import dev.anvil.runtime.http.ConnectionActivityValve;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.anvil.console.limit;
 
-import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.tls.PublicTlsBundleName;
 import jakarta.servlet.Filter;

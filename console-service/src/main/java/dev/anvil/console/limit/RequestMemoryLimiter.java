@@ -1,6 +1,5 @@
 package dev.anvil.console.limit;
 
-import dev.anvil.runtime.http.ConnectionActivityValve;
 import dev.anvil.runtime.memory.MemoryAccount;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;

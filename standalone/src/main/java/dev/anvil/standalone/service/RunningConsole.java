@@ -1,11 +1,11 @@
 package dev.anvil.standalone.service;
 
 import dev.anvil.console.ConsoleApplication;
+import dev.anvil.console.limit.EvictingHttp11Protocol;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.console.session.SessionKey;
 import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import dev.anvil.runtime.http.SharedListener;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;

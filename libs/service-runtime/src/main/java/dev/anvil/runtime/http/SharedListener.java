@@ -20,7 +20,7 @@ public final class SharedListener {
     private boolean retired;
 
     /** Waits for the next connection. After the retirement it only ends with an interruption. */
-    SocketChannel accept(ServerSocketChannel socket) throws IOException, InterruptedException {
+    public SocketChannel accept(ServerSocketChannel socket) throws IOException, InterruptedException {
         socket.configureBlocking(false);
         while (true) {
             synchronized (this) {

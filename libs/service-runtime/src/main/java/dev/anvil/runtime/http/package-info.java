@@ -1,4 +1,4 @@
-/** What the HTTP ports of several services share: trusted proxies, address ranges and the limit of connections. */
+/** What the HTTP ports of several services share: trusted proxies, malformed requests and inherited sockets. */
 @NullMarked
 package dev.anvil.runtime.http;
 

@@ -1,4 +1,4 @@
-package dev.anvil.runtime.http;
+package dev.anvil.console.limit;
 
 import dev.anvil.runtime.socket.BoundedConnectionSet;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.anvil.runtime.http;
+package dev.anvil.console.limit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,5 +1,6 @@
-package dev.anvil.runtime.http;
+package dev.anvil.console.limit;
 
+import dev.anvil.runtime.http.SharedListener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;

@@ -1,4 +1,4 @@
-package dev.anvil.runtime.http;
+package dev.anvil.console.limit;
 
 import jakarta.servlet.ServletException;
 import jakarta.servlet.ServletRequest;
@@ -8,10 +8,10 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 
 /** Tells {@link EvictingHttp11Protocol} which connections have a request that is being processed. */
-public class ConnectionActivityValve extends ValveBase {
+class ConnectionActivityValve extends ValveBase {
     private static final String CONNECTION_ATTRIBUTE = ClientConnectionActivity.class.getName();
 
-    public ConnectionActivityValve() {
+    ConnectionActivityValve() {
         super(true);
     }
 
@@ -19,7 +19,7 @@ public class ConnectionActivityValve extends ValveBase {
      * Keeps the connection until the end of this request, even if its client reads slowly. The caller must limit the
      * number of such requests.
      */
-    public static void markAdmitted(ServletRequest request) {
+    static void markAdmitted(ServletRequest request) {
         if (request.getAttribute(CONNECTION_ATTRIBUTE) instanceof ClientConnectionActivity connection) {
             connection.setState(ClientConnectionActivity.State.ADMITTED);
         }

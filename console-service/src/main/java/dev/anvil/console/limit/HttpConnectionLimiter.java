@@ -1,6 +1,6 @@
-package dev.anvil.runtime.http;
+package dev.anvil.console.limit;
 
-import dev.anvil.runtime.http.ClientConnectionActivity.State;
+import dev.anvil.console.limit.ClientConnectionActivity.State;
 import dev.anvil.runtime.socket.BoundedConnectionSet;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
