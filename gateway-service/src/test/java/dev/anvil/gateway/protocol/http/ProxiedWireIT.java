@@ -7,7 +7,9 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.ProxyKind;
 import dev.anvil.testkit.RunningProxy;
 import dev.anvil.testkit.RunsIn;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
@@ -87,6 +89,20 @@ class ProxiedWireIT extends WireContract {
             int status = client.exchange(put + "x").status();
 
             assertThat(status).isEqualTo(gateway.store().object("photos", key) == null ? 421 : 200);
+        }
+    }
+
+    @Test
+    void uploadOfAClientThatClosesItsOutputIsNotAcknowledgedUnlessStored() throws IOException {
+        String key = "half-closed-" + kind;
+        try (RawClient client = client()) {
+            client.send(signed("PUT", "/photos/" + key, "Content-Length: 5\r\n") + "hello");
+            client.closeOutput();
+            if (client.receive(false).status() == 200) {
+                assertThat(gateway.store().object("photos", key)).isNotNull();
+            }
+        } catch (EOFException | SocketException _) {
+            // nginx takes the client for gone, and answers nothing.
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.grpc.server.autoconfigure.GrpcServerExecutorProvider;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -40,9 +41,6 @@ class ServerConfiguration {
 
     /** Disables gRPC's handshake timeout, which would also close HTTP/1.1 connections. These have their own. */
     private static final long NO_HANDSHAKE_TIMEOUT = Long.MAX_VALUE;
-
-    /** gRPC does not tell its executor the client of a task, so all its tasks take turns as one address. */
-    private static final String GRPC_CALLS = "gRPC";
 
     @Bean
     Http2Memory http2Memory(MemoryBudget memory) {
@@ -82,10 +80,11 @@ class ServerConfiguration {
             ObjectProvider<InterNodePort> nodePort,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,
+            GrpcServerExecutorProvider executor,
             ObjectProvider<ServerBuilderCustomizer<NettyServerBuilder>> customizers) {
         List<ServerBuilderCustomizer<NettyServerBuilder>> allCustomizers =
                 new ArrayList<>(customizers.orderedStream().toList());
-        allCustomizers.add(builder -> builder.executor(task -> server.threads().start(() -> GRPC_CALLS, task))
+        allCustomizers.add(builder -> builder.executor(executor.getExecutor())
                 .channelFactory(DetachableChannel.Listener::new)
                 .bossEventLoopGroup(loops.acceptor())
                 .workerEventLoopGroup(loops.sharedPort())
