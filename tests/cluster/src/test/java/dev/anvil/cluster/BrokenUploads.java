@@ -27,10 +27,7 @@ final class BrokenUploads implements AutoCloseable {
     /** In the long check, each cancels more calls than it has streams, so leaked streams would use them up. */
     private static final int CONNECTIONS = 6;
 
-    /**
-     * The gateway closes a connection after 1,000 resets in ten seconds. A cancelled upload causes up to six, because
-     * data can follow the client's reset: https://github.com/grpc/grpc-java/issues/6560
-     */
+    /** The gateway closes a connection that cancels too many calls. */
     private final RateLimiter cancellations = RateLimiter.create(14 * CONNECTIONS);
 
     private final AtomicInteger calls = new AtomicInteger();

@@ -29,7 +29,7 @@ final class Http2Frames implements Attack {
     private static final int PRIORITY = 2;
     private static final int RST_STREAM = 3;
     static final int SETTINGS = 4;
-    private static final int PING = 6;
+    static final int PING = 6;
     private static final int WINDOW_UPDATE = 8;
     private static final int CONTINUATION = 9;
     static final int END_HEADERS = 4;

@@ -77,6 +77,7 @@ enum Scenario {
                     ""),
             "http HealthCheckHandler"),
     CHEAP_REQUESTS(ANONYMOUS, "processors for requests that need no permit", (target, _) -> new CheapRequests(target)),
+    FRAME_FLOOD(ANONYMOUS, "the event loops, with cheap frames of HTTP/2", (target, _) -> new FrameFlood(target)),
     OPEN_CALLS(
             ANONYMOUS,
             "gRPC calls without a token that stay open",

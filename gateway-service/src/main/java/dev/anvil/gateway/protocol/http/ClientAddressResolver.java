@@ -13,6 +13,10 @@ public final class ClientAddressResolver {
         this.trustedProxies = new TrustedProxies(trustedProxies);
     }
 
+    boolean isTrustedProxy(String address) {
+        return trustedProxies.contains(address);
+    }
+
     /**
      * Returns the address of the client.
      *

@@ -103,6 +103,11 @@ final class GatewayHandler implements RequestHandler {
     }
 
     @Override
+    public boolean isTrustedProxy(String address) {
+        return clients.isTrustedProxy(address);
+    }
+
+    @Override
     public String networkOf(Exchange exchange) {
         return ClientIdentity.networkOf(addressOf(exchange));
     }

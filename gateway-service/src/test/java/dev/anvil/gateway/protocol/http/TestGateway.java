@@ -59,7 +59,7 @@ import org.springframework.grpc.server.GlobalServerInterceptor;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 
 /** A gateway with its real HTTP and gRPC servers and a store in memory. */
-final class TestGateway implements AutoCloseable {
+public final class TestGateway implements AutoCloseable {
     static final String DOMAIN = "s3.test.anvil";
     static final String WEBSITE_DOMAIN = "sites.test.anvil";
     static final int MAX_CALL_BYTES = 64 << 10;
@@ -73,7 +73,7 @@ final class TestGateway implements AutoCloseable {
         this.store = context.getBean(MemoryStore.class);
     }
 
-    static TestGateway start(String... more) {
+    public static TestGateway start(String... more) {
         return startIn(MemoryStore.REGION, more);
     }
 
@@ -102,11 +102,11 @@ final class TestGateway implements AutoCloseable {
         context.getBean(ReachableCatalogue.class).full = full;
     }
 
-    int s3Port() {
+    public int s3Port() {
         return context.getBean(S3Listener.class).port();
     }
 
-    int apiPort() {
+    public int apiPort() {
         return context.getBean(GrpcServerLifecycle.class).getPort();
     }
 

@@ -62,7 +62,7 @@ public record TrustedProxies(List<String> ranges) {
         return scheme;
     }
 
-    private boolean contains(String address) {
+    public boolean contains(String address) {
         for (String range : ranges) {
             if (IpRangeMatcher.contains(address, range)) {
                 return true;

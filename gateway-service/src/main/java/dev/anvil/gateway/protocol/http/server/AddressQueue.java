@@ -14,8 +14,16 @@ final class AddressQueue<T> {
         waiting.computeIfAbsent(address, _ -> new LinkedHashSet<>()).add(element);
     }
 
-    void remove(String address, T element) {
-        waiting.computeIfPresent(address, (_, own) -> own.remove(element) && own.isEmpty() ? null : own);
+    /** Returns whether the element was waiting. */
+    boolean remove(String address, T element) {
+        SequencedSet<T> own = waiting.get(address);
+        if (own == null || !own.remove(element)) {
+            return false;
+        }
+        if (own.isEmpty()) {
+            waiting.remove(address);
+        }
+        return true;
     }
 
     boolean isEmpty() {

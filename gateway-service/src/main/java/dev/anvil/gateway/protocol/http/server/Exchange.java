@@ -100,6 +100,8 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     /** Used by the event loop. */
     private boolean wakeUpScheduled;
 
+    private RequestThreads.@Nullable Queued queued;
+
     Exchange(HttpServer server, EventLoop loop, Peer peer, RequestHead request, boolean bodyFollows) {
         this.server = server;
         this.loop = loop;
@@ -131,10 +133,20 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         }
         memory.charge(headBytes);
         countWaiting(headBytes + OBJECT_BYTES);
-        server.threads().start(() -> server.handler().networkOf(this), () -> {
+        queued = server.threads().start(() -> server.handler().networkOf(this), () -> {
             countWaiting(-headBytes - OBJECT_BYTES);
             run(memory);
         });
+    }
+
+    /** Called by the event loop when the connection or the stream has closed. A request that has not begun is dropped. */
+    final void disconnected() {
+        loan.fail(ClientDisconnectedException::new);
+        if (queued != null && queued.withdraw()) {
+            countWaiting(-headBytes - OBJECT_BYTES);
+            server.memory().release(headBytes);
+            body.fail(ClientDisconnectedException::new);
+        }
     }
 
     /** A thread is charged only now, since it has no stack while a burst of requests waits for the processors. */

@@ -122,7 +122,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
         if (exchange != null) {
-            exchange.loan.fail(ClientDisconnectedException::new);
+            exchange.disconnected();
         }
         failBody(ClientDisconnectedException::new);
         closing = true;

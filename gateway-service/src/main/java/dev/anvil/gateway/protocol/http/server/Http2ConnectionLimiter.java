@@ -76,6 +76,11 @@ final class Http2ConnectionLimiter {
             channel.closeFuture().addListener(_ -> timer.cancel(false));
         }
 
+        /** Closes the connection when the event loop has finished the frames that it is reading. */
+        void closeSoon() {
+            close(this);
+        }
+
         void markBusy() {
             idleSinceNanos = BUSY;
         }

@@ -199,7 +199,7 @@ final class Http2Exchange extends Exchange {
     void streamClosed() {
         closed = true;
         body.fail(ClientDisconnectedException::new);
-        loan.fail(ClientDisconnectedException::new);
+        disconnected();
     }
 
     private Http2Headers encode(ResponseHead head) {

@@ -44,12 +44,12 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     static final int MAX_STREAMS = 256;
 
     /**
-     * Proxies cancel the requests of clients that disconnect. A higher rate indicates an attack and ends the
-     * connection.
+     * A client that cancels more requests within {@link #RESETS_PERIOD}, or makes the gateway reset them, loses its
+     * connection. A trusted proxy does not, because any of its clients could otherwise end the requests of all others.
      */
     static final int MAX_RESETS = 1_000;
 
-    static final int RESETS_SECONDS = 10;
+    private static final Duration RESETS_PERIOD = Duration.ofSeconds(10);
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
     /** The streams of a connection whose response is complete, and whose body is still being discarded. */
@@ -57,7 +57,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
 
     private static final AsciiString GRPC = AsciiString.cached("application/grpc");
 
-    record GrpcLimits(GrpcCallSizeLimits sizes, Http2Memory memory) {}
+    record GrpcLimits(GrpcCallSizeLimits sizes, Http2Memory memory, GrpcTasks tasks) {}
 
     private final HttpServer server;
     private final Http2ConnectionHandler http2;
@@ -72,6 +72,8 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private boolean timeoutCheckScheduled;
     private boolean flushScheduled;
     private int lingeringStreams;
+    private int resets;
+    private long resetsSinceNanos = System.nanoTime();
 
     /**
      * The rest of a body whose request has been answered. A reset at once would cross the frames on their way, each of
@@ -164,7 +166,27 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         });
     }
 
+    @Override
+    public void onRstStreamRead(ChannelHandlerContext context, int id, long errorCode) throws Http2Exception {
+        countReset();
+        super.onRstStreamRead(context, id, errorCode);
+    }
+
+    private void countReset() {
+        long now = System.nanoTime();
+        if (now - resetsSinceNanos > RESETS_PERIOD.toNanos()) {
+            resetsSinceNanos = now;
+            resets = 0;
+        }
+        if (++resets == MAX_RESETS + 1 && !server.handler().isTrustedProxy(peer.address())) {
+            connection.closeSoon();
+        }
+    }
+
     private void closed(Http2Stream stream) {
+        if (stream.isResetSent()) {
+            countReset();
+        }
         switch (useOf(stream)) {
             case GrpcCall call -> call.close();
             case Http2Exchange exchange -> exchange.streamClosed();
@@ -235,11 +257,15 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
 
     private Optional<GrpcCallMemoryLimiter.Call> openCall(
             Http2ClientStream client, Http2Headers headers, GrpcLimits limits) {
-        Optional<GrpcCallMemoryLimiter.Call> opened = limits.memory()
-                .calls()
-                .open(
-                        sizeOf(headers),
-                        () -> client.context().executor().execute(() -> client.reset(Http2Error.ENHANCE_YOUR_CALM)));
+        Optional<GrpcCallMemoryLimiter.Call> opened = limits.tasks().isFull()
+                ? Optional.empty()
+                : limits.memory()
+                        .calls()
+                        .open(
+                                sizeOf(headers),
+                                () -> client.context()
+                                        .executor()
+                                        .execute(() -> client.reset(Http2Error.ENHANCE_YOUR_CALM)));
         if (opened.isEmpty()) {
             client.refuse();
             return opened;

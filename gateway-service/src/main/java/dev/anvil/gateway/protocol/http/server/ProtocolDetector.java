@@ -127,7 +127,9 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         detected = true;
         boolean permitted = encrypted || !tls.isEnabled() || (sharedPort && tls.allowsPlaintext(context.channel()));
         if (permitted && received.getInt(received.readerIndex()) == HTTP2_PREFIX) {
-            Objects.requireNonNull(buffers).useDefaults();
+            FrameCounter frames = new FrameCounter();
+            Objects.requireNonNull(buffers).useShortTurns(frames);
+            context.pipeline().addBefore(context.name(), "frame-counter", frames);
             Objects.requireNonNull(connection).switchToHttp2();
             context.pipeline().addBefore(context.name(), "unsent-frames", new UnsentFrames(connection));
             startHttp2(context, http2Handlers.apply(context.channel()));

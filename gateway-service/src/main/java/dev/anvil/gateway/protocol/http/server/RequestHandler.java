@@ -10,6 +10,11 @@ public interface RequestHandler {
     /** Answers a request that is malformed or finds no memory. It runs on an event loop, and must not wait. */
     void refuse(Exchange exchange, S3ErrorException error);
 
+    /** Returns whether a connection from this address carries the requests of many clients. */
+    default boolean isTrustedProxy(String address) {
+        return false;
+    }
+
     /** Returns a text that is equal for all requests of one sender. It runs on an event loop, and must not wait. */
     default String networkOf(Exchange exchange) {
         return exchange.peer().address();

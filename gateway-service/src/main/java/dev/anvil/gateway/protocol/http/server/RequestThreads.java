@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the virtual threads of requests, so that a flood of new requests does not stall those that have begun.
@@ -19,7 +20,8 @@ import java.util.function.Supplier;
  * addresses take turns. The next batch starts when all threads of the previous one have begun, and a timer starts it.
  * Like a drive, the timer reaches the scheduler from outside, so a carrier has to choose among the queues again.
  *
- * <p>The limits of connections and of memory bound the number of waiting requests.
+ * <p>A request leaves the queue when its connection or stream closes, so the limits of those bound the queue. The tasks
+ * of gRPC do not pass through here, because those of a cancelled call could not be taken back.
  */
 final class RequestThreads {
     /** A request that has begun waits for about one batch whenever it continues. A smaller one costs more timers. */
@@ -43,20 +45,36 @@ final class RequestThreads {
         this.factory = factory;
     }
 
-    /** @param address called only if the request has to wait */
-    void start(Supplier<String> address, Runnable request) {
+    /** A request that was not started at once. */
+    interface Queued {
+        /** Returns true if the request was still waiting, and will now never run. */
+        boolean withdraw();
+    }
+
+    /**
+     * @param address called only if the request has to wait
+     * @return null if the thread was started at once
+     */
+    @Nullable
+    Queued start(Supplier<String> address, Runnable request) {
         Thread thread = factory.newThread(() -> {
             begin();
             request.run();
         });
         synchronized (this) {
             if (starting >= batch || !waiting.isEmpty()) {
-                waiting.add(address.get(), thread);
-                return;
+                String sender = address.get();
+                waiting.add(sender, thread);
+                return () -> withdraw(sender, thread);
             }
             starting++;
         }
         thread.start();
+        return null;
+    }
+
+    private synchronized boolean withdraw(String address, Thread thread) {
+        return waiting.remove(address, thread);
     }
 
     private void begin() {

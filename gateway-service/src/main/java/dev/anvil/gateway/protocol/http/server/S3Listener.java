@@ -103,8 +103,9 @@ public final class S3Listener implements SmartLifecycle {
                         .initialWindowSize(Http2FrameRouter.WINDOW_BYTES)
                         .maxConcurrentStreams(Http2FrameRouter.MAX_STREAMS)
                         .maxHeaderListSize(RequestHead.MAX_BYTES))
-                .decoderEnforceMaxRstFramesPerWindow(Http2FrameRouter.MAX_RESETS, Http2FrameRouter.RESETS_SECONDS)
-                .encoderEnforceMaxRstFramesPerWindow(Http2FrameRouter.MAX_RESETS, Http2FrameRouter.RESETS_SECONDS)
+                // The router counts resets, because it knows whether the connection is that of a proxy.
+                .decoderEnforceMaxRstFramesPerWindow(0, 0)
+                .encoderEnforceMaxRstFramesPerWindow(0, 0)
                 .gracefulShutdownTimeoutMillis(GRACE_PERIOD.toMillis())
                 .build();
         server.serveHttp2(client, http2, Optional.empty()).closeWhenIdleFor(Http2FrameRouter.IDLE_TIMEOUT);

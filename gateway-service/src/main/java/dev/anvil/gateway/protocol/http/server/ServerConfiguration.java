@@ -82,9 +82,10 @@ class ServerConfiguration {
             GrpcServiceConfigurer configurer,
             GrpcServerExecutorProvider executor,
             ObjectProvider<ServerBuilderCustomizer<NettyServerBuilder>> customizers) {
+        GrpcTasks tasks = new GrpcTasks(executor.getExecutor());
         List<ServerBuilderCustomizer<NettyServerBuilder>> allCustomizers =
                 new ArrayList<>(customizers.orderedStream().toList());
-        allCustomizers.add(builder -> builder.executor(executor.getExecutor())
+        allCustomizers.add(builder -> builder.executor(tasks)
                 .channelFactory(DetachableChannel.Listener::new)
                 .bossEventLoopGroup(loops.acceptor())
                 .workerEventLoopGroup(loops.sharedPort())
@@ -93,7 +94,6 @@ class ServerConfiguration {
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .maxInboundMetadataSize(RequestHead.MAX_BYTES)
                 .maxConcurrentCallsPerConnection(Http2FrameRouter.MAX_STREAMS)
-                .maxRstFramesPerWindow(Http2FrameRouter.MAX_RESETS, Http2FrameRouter.RESETS_SECONDS)
                 .maxConnectionIdle(Http2FrameRouter.IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .handshakeTimeout(NO_HANDSHAKE_TIMEOUT, TimeUnit.MILLISECONDS)
                 .addStreamTracerFactory(GrpcCallMemoryLimiter.TRACERS));
@@ -107,7 +107,7 @@ class ServerConfiguration {
                 new SharedPortNegotiator(
                         server,
                         Optional.ofNullable(nodePort.getIfAvailable()),
-                        new Http2FrameRouter.GrpcLimits(sizes, memory)));
+                        new Http2FrameRouter.GrpcLimits(sizes, memory, tasks)));
         services.findServices()
                 .forEach(service -> factory.addService(MalformedGrpcMessageInterceptor.wrap(
                         GrpcMessageSizeLimiter.wrap(withoutWatch(configurer.configure(service, factory)), sizes))));

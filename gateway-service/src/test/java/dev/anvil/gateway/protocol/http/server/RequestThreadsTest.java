@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +40,21 @@ class RequestThreadsTest {
 
         carriers.release(100);
         await().until(() -> begun.size() == 101);
+    }
+
+    @Test
+    void onlyARequestThatStillWaitsCanBeWithdrawn() {
+        List<RequestThreads.Queued> queued = IntStream.range(0, BATCH + 2)
+                .mapToObj(i -> threads.start(() -> "client", () -> begun.add("request " + i)))
+                .filter(Objects::nonNull)
+                .toList();
+
+        assertThat(queued.getFirst().withdraw()).isTrue();
+        carriers.release(100);
+
+        await().until(() -> begun.contains("request " + (BATCH + 1)));
+        assertThat(queued.getLast().withdraw()).isFalse();
+        assertThat(begun).doesNotContain("request " + BATCH);
     }
 
     private void runBatch() {
