@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Everything that such a connection keeps between two events is on the heap, where the {@link ClientMemory} accounts
  * for it. Direct memory, of which a gateway has much less, is used only for reads that are copied at once.
  *
- * <p>HTTP/2 costs time for each frame rather than for each byte. A megabyte of pings or of heads, which Netty would read
- * in one turn, occupies the event loop for tenths of a second. The turn of such a connection therefore ends after a few
- * frames, and the next read is only large enough for as many frames of the same size.
+ * <p>HTTP/2 costs time for each frame rather than for each byte. A megabyte of pings or of heads, which Netty would
+ * read in one turn, occupies the event loop for tenths of a second. The turn of such a connection therefore ends after
+ * a few frames, and the next read is only large enough for as many frames of the same size.
  */
 final class ClientBuffers extends AdaptiveRecvByteBufAllocator {
     /**

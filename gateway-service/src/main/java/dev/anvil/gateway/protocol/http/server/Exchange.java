@@ -139,7 +139,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         });
     }
 
-    /** Called by the event loop when the connection or the stream has closed. A request that has not begun is dropped. */
+    /** Called by the event loop when the connection or stream has closed. Drops a request that has not begun. */
     final void disconnected() {
         loan.fail(ClientDisconnectedException::new);
         if (queued != null && queued.withdraw()) {
