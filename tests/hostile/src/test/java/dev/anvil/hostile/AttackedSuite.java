@@ -155,6 +155,8 @@ record AttackedSuite(
                 "uid={},dc=example"));
         if (transport.proxy().isPresent()) {
             settings.put("ANVIL_TRUSTED_PROXIES", "127.0.0.1");
+            // A proxy turns each stream of HTTP/2 into a connection, so these attacks also meet this limit.
+            settings.put("ANVIL_MAX_CONNECTIONS", "3000");
         }
         if (transport == Transport.TLS) {
             for (String name : List.of("TLS_CERTIFICATE", "CLUSTER_TLS_CERTIFICATE", "CLUSTER_TLS_CA")) {
