@@ -105,10 +105,7 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
                 GrpcAccessLogFields.path(request),
                 operation,
                 GrpcAccessLogFields.httpStatus(status.getCode()),
-                status.isOk()
-                        ? GatewayAccessLogEntry.UNKNOWN
-                        : GrpcStatusConverter.reason(trailers)
-                                .orElse(status.getCode().name()),
+                status.isOk() ? GatewayAccessLogEntry.UNKNOWN : errorCode(status, trailers),
                 receivedBytes.get(),
                 sentBytes.get(),
                 System.nanoTime() - startNanos,
@@ -130,6 +127,21 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
                     Objects.requireNonNullElse(status.getDescription(), ""),
                     List.of()));
         }
+    }
+
+    /** Spells the code as S3 does, so that one search finds the errors of both protocols. */
+    private static String errorCode(Status status, Metadata trailers) {
+        String code =
+                GrpcStatusConverter.reason(trailers).orElse(status.getCode().name());
+        StringBuilder spelled = new StringBuilder(code.length());
+        boolean startsWord = true;
+        for (char letter : code.toCharArray()) {
+            if (letter != '_') {
+                spelled.append(startsWord ? letter : Character.toLowerCase(letter));
+            }
+            startsWord = letter == '_';
+        }
+        return spelled.toString();
     }
 
     /** Returns the address at the other end of the connection, which may be that of a proxy. */

@@ -85,12 +85,12 @@ class GrpcAccessLogTest {
         assertThatThrownBy(() ->
                         with(ObjectServiceGrpc.newBlockingStub(api.channel)).headObject(nothing))
                 .isInstanceOf(StatusRuntimeException.class);
-        assertThat(line()).contains(" acme/").contains(" gRPC /photos/none HeadObject 404 NO_SUCH_KEY ");
+        assertThat(line()).contains(" acme/").contains(" gRPC /photos/none HeadObject 404 NoSuchKey ");
 
         assertThatThrownBy(() -> listening(ObjectServiceGrpc.newBlockingStub(api.channel))
                         .headObject(nothing))
                 .isInstanceOf(StatusRuntimeException.class);
-        assertThat(line()).contains(" - - gRPC - HeadObject 401 INVALID_TOKEN ");
+        assertThat(line()).contains(" - - gRPC - HeadObject 401 InvalidToken ");
     }
 
     /** Returns the only line of the last call. Checks that the id is also in the MDC, which the JSON format uses. */
