@@ -122,6 +122,23 @@ class WatchersIT {
         awaitWatchers(up, 0);
     }
 
+    /** The gateway's pings would reveal it only after 20 seconds. */
+    @Test
+    void streamOfEventsEndsWithItsConnection(Instance up) throws Exception {
+        SigV4 user = new SigV4(up.s3Endpoint(), up.keys().id(), up.keys().secret(), up.region());
+        try (S3Client s3 = up.client()) {
+            s3.createBucket(create -> create.bucket("left"));
+        }
+        awaitWatchers(up, 0);
+        StringBuilder received = new StringBuilder();
+        try (RawConnection stream = get(user, "left", LISTEN)) {
+            // Unread bytes would turn the close into a reset.
+            await().until(() -> received.append(text(stream)).toString().endsWith("\r\n \r\n"));
+            awaitWatchers(up, 1);
+        }
+        await().atMost(Duration.ofSeconds(15)).until(() -> metric(up, "anvil_feed_watchers") == 0);
+    }
+
     @Test
     @RunsIn(Level.ATTACKS)
     @TimingSensitive("all watchers must have started before the first one has waited for a minute")

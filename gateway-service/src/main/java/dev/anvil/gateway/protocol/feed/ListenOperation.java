@@ -18,6 +18,7 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.QueryParameters;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
+import io.grpc.Context;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -36,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Component
 final class ListenOperation implements S3OperationProvider {
-    /** Proxies keep the connection open, and the gateway notices that a client has gone. */
+    /** Keeps proxies from closing the connection, and lets them notice that a client has gone. */
     private static final int PING_SECONDS = 10;
 
     private static final int MAX_PARAMETERS = 64;
@@ -96,6 +97,15 @@ final class ListenOperation implements S3OperationProvider {
 
     private void follow(S3Request.OfBucket request, OutputStream out) throws IOException {
         String cursor = begin(request, out);
+        try (Context.CancellableContext listening = Context.current().withCancellation()) {
+            request.context().suspension().endWithClient(listening::close);
+            listening.run(() -> sendForever(request, cursor, out));
+        }
+    }
+
+    /** Ends with the failure of a write, or when the reader has lost its right or its bucket. */
+    private void sendForever(S3Request.OfBucket request, String start, OutputStream out) {
+        String cursor = start;
         while (true) {
             String from = cursor;
             cursor = duringOutage.executeSupplier(() -> next(request, from, out));

@@ -121,7 +121,8 @@ final class GatewayHandler implements RequestHandler {
                 ids.next(),
                 addressOf(exchange),
                 System.nanoTime(),
-                admission.transfer(exchange::abort, exchange.cost()));
+                admission.transfer(exchange::abort, exchange.cost()),
+                exchange);
     }
 
     private ResponseWriter newWriter(Exchange exchange, HttpRequestState state) {

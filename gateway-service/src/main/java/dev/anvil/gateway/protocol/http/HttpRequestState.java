@@ -2,6 +2,7 @@ package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
+import dev.anvil.gateway.protocol.http.server.Exchange;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.protocol.s3.S3Response.Header;
@@ -36,6 +37,7 @@ final class HttpRequestState implements AutoCloseable {
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
+    private final Exchange exchange;
     private Admission.@Nullable Permit permit;
     private WatcherLimits.@Nullable Reservation watcher;
     private @Nullable LoadRefusals refusals;
@@ -57,7 +59,8 @@ final class HttpRequestState implements AutoCloseable {
     private boolean presigned;
     private @Nullable Integer loggedStatus;
 
-    HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer) {
+    HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer, Exchange exchange) {
+        this.exchange = exchange;
         this.id = id;
         this.client = client;
         this.startNanos = startNanos;
@@ -135,6 +138,11 @@ final class HttpRequestState implements AutoCloseable {
                 countSuspension();
                 leave();
                 permit = admission.enter(identityOf(user), Demand.WATCHER, transfer);
+            }
+
+            @Override
+            public void endWithClient(Runnable listener) {
+                exchange.endWithClient(listener);
             }
         };
     }

@@ -19,4 +19,10 @@ public interface Suspension {
 
     /** Waits for a permit again, like a new request. */
     void resume();
+
+    /**
+     * Makes an endless HTTP response end as soon as its client closes the connection, or only its own side of it. A
+     * gRPC call needs no listener, because its context is cancelled.
+     */
+    default void endWithClient(Runnable listener) {}
 }

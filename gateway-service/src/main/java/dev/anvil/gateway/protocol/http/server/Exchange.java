@@ -101,6 +101,8 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     private boolean wakeUpScheduled;
 
     private RequestThreads.@Nullable Queued queued;
+    private @Nullable Runnable endListener;
+    private boolean inputEnded;
 
     Exchange(HttpServer server, EventLoop loop, Peer peer, RequestHead request, boolean bodyFollows) {
         this.server = server;
@@ -142,10 +144,33 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     /** Called by the event loop when the connection or stream has closed. Drops a request that has not begun. */
     final void disconnected() {
         loan.fail(ClientDisconnectedException::new);
+        inputEnded();
         if (queued != null && queued.withdraw()) {
             countWaiting(-headBytes - OBJECT_BYTES);
             server.memory().release(headBytes);
             body.fail(ClientDisconnectedException::new);
+        }
+    }
+
+    /**
+     * Fails the response and calls the listener when the client has closed its side of the connection. Other responses
+     * continue then, because such a client may still read. An endless one would have to write twice to find out.
+     */
+    public final void endWithClient(Runnable listener) {
+        onLoop(() -> {
+            endListener = listener;
+            if (inputEnded) {
+                inputEnded();
+            }
+        });
+    }
+
+    /** Called by the event loop when the client will send nothing more. */
+    final void inputEnded() {
+        inputEnded = true;
+        if (endListener != null) {
+            loan.fail(ClientDisconnectedException::new);
+            endListener.run();
         }
     }
 

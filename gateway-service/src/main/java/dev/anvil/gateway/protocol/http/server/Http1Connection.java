@@ -167,7 +167,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
             input.skipBytes(input.readableBytes());
         }
         keepRestOfInput();
-        if (inputEnded) {
+        if (inputEnded && exchange != null) {
+            exchange.inputEnded();
             failBody(ClientDisconnectedException::new);
         }
         boolean finished = exchange == null && !sending;
