@@ -4,6 +4,7 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.BackgroundTaskHealth;
 import dev.anvil.runtime.background.BackgroundTaskMeters;
 import dev.anvil.runtime.channel.InProcessServers;
+import dev.anvil.runtime.channel.LocalShards;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -104,12 +105,13 @@ public class ServiceRuntimeAutoConfiguration {
     @ConditionalOnBean(InProcessServers.class)
     @ConditionalOnProperty("spring.grpc.server.inprocess.name")
     ApplicationListener<GrpcServerStartedEvent> localServerRegistration(
-            InProcessServers inProcess, Environment environment) {
+            InProcessServers inProcess, ObjectProvider<LocalShards> shards, Environment environment) {
         String name = environment.getRequiredProperty("spring.grpc.server.inprocess.name");
         String host = environment.getRequiredProperty("spring.grpc.server.address");
         boolean callsOnCallingThread = environment.getProperty("anvil.calls-on-calling-thread", Boolean.class, false);
         return event -> {
             if (event.getPort() > 0) {
+                shards.ifAvailable(drives -> inProcess.addShards(name, drives));
                 inProcess.add(
                         new HostPort(host, event.getPort()),
                         name,

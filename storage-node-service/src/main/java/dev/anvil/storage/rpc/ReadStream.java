@@ -1,15 +1,16 @@
 package dev.anvil.storage.rpc;
 
 import dev.anvil.storage.engine.StorageFailure;
+import dev.anvil.storage.v1.ShardUnit;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /** Sends units as fast as the reader accepts them. A slow reader costs one unit of memory and no platform thread. */
 final class ReadStream implements Runnable {
     private final UnitCursor units;
-    private final ServerCallStreamObserver<OutgoingShardUnit> out;
+    private final ServerCallStreamObserver<ShardUnit> out;
     private boolean finished;
 
-    ReadStream(UnitCursor units, ServerCallStreamObserver<OutgoingShardUnit> out) {
+    ReadStream(UnitCursor units, ServerCallStreamObserver<ShardUnit> out) {
         this.units = units;
         this.out = out;
     }
@@ -19,7 +20,9 @@ final class ReadStream implements Runnable {
     public void run() {
         try {
             while (!finished && units.hasNext() && out.isReady() && !out.isCancelled()) {
-                send(units.next());
+                try (UnitCursor.ReadUnit read = units.next()) {
+                    out.onNext(read.message());
+                }
             }
             if (!finished && !units.hasNext()) {
                 finished = true;
@@ -28,15 +31,6 @@ final class ReadStream implements Runnable {
         } catch (StorageFailure e) {
             finished = true;
             out.onError(StorageFailureMapping.toStatus(e));
-        }
-    }
-
-    private void send(OutgoingShardUnit unit) {
-        try {
-            out.onNext(unit);
-        } catch (RuntimeException e) {
-            unit.pooledBuffer().close();
-            throw e;
         }
     }
 }

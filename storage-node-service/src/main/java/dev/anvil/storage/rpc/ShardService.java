@@ -31,22 +31,21 @@ import dev.anvil.storage.v1.OpenDriveRequest;
 import dev.anvil.storage.v1.ReadShardRequest;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
+import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.SummarizeShardsRequest;
 import dev.anvil.storage.v1.SummarizeShardsResponse;
 import dev.anvil.storage.v1.VerifyUnitsRequest;
 import dev.anvil.storage.v1.VerifyUnitsResponse;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.BindableService;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -63,41 +62,44 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private final LocalDrives drives;
     private final DriveChanges changes;
     private final WriteStreams writes;
+    private final SmallReadStreams smallReads;
     private final DirectBufferPool buffers;
 
-    ShardService(LocalDrives drives, DriveChanges changes, WriteStreams writes, DirectBufferPool buffers) {
+    ShardService(
+            LocalDrives drives,
+            DriveChanges changes,
+            WriteStreams writes,
+            SmallReadStreams smallReads,
+            DirectBufferPool buffers) {
         this.drives = drives;
         this.changes = changes;
         this.writes = writes;
+        this.smallReads = smallReads;
         this.buffers = buffers;
     }
 
-    /** The generated service definition with marshallers that do not copy units. */
+    /** Small reads have a handler of their own, because a generated one cannot send its headers before an answer. */
     @Override
     public ServerServiceDefinition bindService() {
-        var generated = ShardServiceGrpc.getWriteShardsMethod();
-        MethodDescriptor<IncomingFrame, WriteAnswer> writeShards = generated.toBuilder(
-                        new IncomingFrameMarshaller(), generated.getResponseMarshaller())
-                .build();
-        var generatedRead = ShardServiceGrpc.getReadShardMethod();
-        MethodDescriptor<ReadShardRequest, OutgoingShardUnit> readShard = generatedRead.toBuilder(
-                        generatedRead.getRequestMarshaller(), new OutgoingShardUnitMarshaller())
-                .build();
-        Set<String> customMethods = Set.of(writeShards.getFullMethodName(), readShard.getFullMethodName());
-        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(ShardServiceGrpc.SERVICE_NAME);
+        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(
+                        ShardServiceGrpc.getServiceDescriptor())
+                .addMethod(ShardServiceGrpc.getReadSmallUnitsMethod(), smallReads);
         ShardServiceGrpc.bindService(this).getMethods().stream()
-                .filter(method ->
-                        !customMethods.contains(method.getMethodDescriptor().getFullMethodName()))
+                .filter(method -> !method.getMethodDescriptor().equals(ShardServiceGrpc.getReadSmallUnitsMethod()))
                 .forEach(service::addMethod);
-        service.addMethod(writeShards, ServerCalls.asyncBidiStreamingCall(writes::open))
-                .addMethod(readShard, ServerCalls.asyncServerStreamingCall(this::read));
-        return ServerInterceptors.intercept(service.build(), new UrgencyHeader());
+        return ServerInterceptors.intercept(service.build(), new UrgencyHeader(), writes);
     }
 
-    private void read(ReadShardRequest request, StreamObserver<OutgoingShardUnit> out) {
+    @Override
+    public StreamObserver<WriteFrame> writeShards(StreamObserver<WriteAnswer> out) {
+        return writes.open(out);
+    }
+
+    @Override
+    public void readShard(ReadShardRequest request, StreamObserver<ShardUnit> out) {
         handle(out, () -> {
             UnitCursor units = new UnitCursor(drives, request, UrgencyHeader.current(), buffers);
-            ServerCallStreamObserver<OutgoingShardUnit> call = (ServerCallStreamObserver<OutgoingShardUnit>) out;
+            ServerCallStreamObserver<ShardUnit> call = (ServerCallStreamObserver<ShardUnit>) out;
             call.setOnCancelHandler(() -> {});
             call.setOnReadyHandler(new ReadStream(units, call));
         });

@@ -3,21 +3,17 @@ package dev.anvil.storage.rpc;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
-import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.runtime.socket.ClusterSocket;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.DriveSettings;
 import dev.anvil.storage.engine.UnitData;
-import dev.anvil.storage.rpc.IncomingFrame.End;
 import dev.anvil.storage.v1.Failed;
 import dev.anvil.storage.v1.ReadShardRequest;
-import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.SocketLimit;
 import dev.anvil.storage.v1.SocketRequest;
 import dev.anvil.storage.v1.SocketResponse;
 import dev.anvil.storage.v1.SocketStatus;
-import dev.anvil.storage.v1.Unit;
 import dev.anvil.storage.v1.WriteAnswer;
 import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.StatusException;
@@ -105,19 +101,17 @@ final class SocketTransfers {
         }
     }
 
-    private void send(OutgoingShardUnit outgoing) throws IOException {
-        UnitData unit = outgoing.unit();
-        try (var _ = outgoing.pooledBuffer()) {
-            SocketResponse header = SocketResponse.newBuilder()
-                    .setUnit(ShardUnit.newBuilder().setStripe(unit.stripe()).setCrc32C(unit.crc()))
-                    .build();
-            socket.send(header.toByteArray(), unit.buffer());
+    private void send(UnitCursor.ReadUnit read) throws IOException {
+        try (read) {
+            socket.send(
+                    SocketResponse.newBuilder().setUnit(read.header()).build().toByteArray(),
+                    read.unit().buffer());
         }
     }
 
     private void write(Request first, Urgency urgency) throws IOException {
         Answer answer = new Answer();
-        WriteStream stream = new WriteStream(drives, answer, urgency);
+        WriteStream stream = new WriteStream(drives, answer, urgency, false);
         try {
             boolean answered = false;
             Request request = first;
@@ -151,31 +145,7 @@ final class SocketTransfers {
     private void pass(WriteFrame opening, WriteFrame frame, int contentBytes, WriteStream stream) throws IOException {
         try (DirectBufferPool.PooledBuffer buffer = buffers.newBuffer()) {
             ByteBuffer content = socket.receiveFully(buffer.take(contentBytes));
-            stream.onNext(convert(opening, frame, content));
-        }
-    }
-
-    private static IncomingFrame convert(WriteFrame opening, WriteFrame frame, ByteBuffer content)
-            throws ProtocolException {
-        End end = switch (frame.getEndCase()) {
-            case SEAL ->
-                new End.Seal(frame.getSeal().getUnits(), frame.getSeal().getLength());
-            case ABORT -> new End.Abort();
-            case END_NOT_SET -> new End.None();
-        };
-        Unit unit = frame.getUnit();
-        try {
-            return new IncomingFrame(
-                    opening.getDriveId(),
-                    IdProtoConverter.stamp(opening.getCatalogue()),
-                    IdProtoConverter.shard(opening.getShardId()),
-                    frame.hasUnit()
-                            ? Optional.of(new UnitData(unit.getStripe(), unit.getCrc32C(), false, content))
-                            : Optional.empty(),
-                    end,
-                    null);
-        } catch (IllegalArgumentException | ServiceFailure e) {
-            throw new ProtocolException("the client has sent an invalid frame: " + e.getMessage());
+            stream.onNext(frame.toBuilder().setShardId(opening.getShardId()).build(), content);
         }
     }
 

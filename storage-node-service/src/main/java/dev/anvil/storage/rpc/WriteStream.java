@@ -9,9 +9,11 @@ import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.engine.UnitData;
 import dev.anvil.storage.engine.disk.DiskBudget;
-import dev.anvil.storage.rpc.IncomingFrame.End;
+import dev.anvil.storage.v1.Seal;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.stub.StreamObserver;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -26,13 +28,14 @@ import org.jspecify.annotations.Nullable;
  * thread that syncs the drive. When the node stops, shards that have begun are completed, new ones are rejected, and
  * then the stream ends.
  */
-final class WriteStream implements StreamObserver<IncomingFrame> {
+final class WriteStream implements StreamObserver<WriteFrame> {
     /** Limits the memory for failed shards whose senders never acknowledge the failure. */
     private static final int MAX_FAILED = 10_000;
 
     private final LocalDrives drives;
     private final WriteResponseSender responses;
     private final Urgency urgency;
+    private final boolean verified;
     private @Nullable DriveId drive;
 
     /**
@@ -48,7 +51,9 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
 
     private boolean closed;
 
-    WriteStream(LocalDrives drives, StreamObserver<WriteAnswer> out, Urgency urgency) {
+    /** @param verified whether the sender has computed the checksums on the same memory that the drive gets */
+    WriteStream(LocalDrives drives, StreamObserver<WriteAnswer> out, Urgency urgency, boolean verified) {
+        this.verified = verified;
         this.urgency = urgency;
         this.drives = drives;
         this.responses = new WriteResponseSender(out);
@@ -61,10 +66,15 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
     }
 
     @Override
-    public void onNext(IncomingFrame frame) {
-        try (frame) {
+    public void onNext(WriteFrame frame) {
+        onNext(frame, frame.getUnit().getData().asReadOnlyByteBuffer());
+    }
+
+    /** @param content the data of the frame's unit, which is not used after this call */
+    void onNext(WriteFrame frame, ByteBuffer content) {
+        try {
             if (!closed) {
-                handle(driveOf(frame), frame);
+                handle(driveOf(frame), frame, unitOf(frame, content));
             }
         } catch (RuntimeException e) {
             // This failure concerns the whole stream: a foreign or unknown drive, or a violation of the protocol.
@@ -89,20 +99,32 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
         responses.completeAfterPendingResponses();
     }
 
-    private Drive driveOf(IncomingFrame frame) {
-        DriveId id = drive == null ? IdProtoConverter.drive(frame.driveId()) : drive;
+    private Optional<UnitData> unitOf(WriteFrame frame, ByteBuffer content) {
+        if (!frame.hasUnit()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    new UnitData(frame.getUnit().getStripe(), frame.getUnit().getCrc32C(), verified, content));
+        } catch (IllegalArgumentException e) {
+            throw ServiceFailure.invalid("invalid frame: " + e.getMessage());
+        }
+    }
+
+    private Drive driveOf(WriteFrame frame) {
+        DriveId id = drive == null ? IdProtoConverter.drive(frame.getDriveId()) : drive;
         // Looked up for every frame, because reopening a failed drive creates a new object.
         Drive found = drives.find(id).orElseThrow(() -> StorageFailureMapping.unknownDrive(id));
         if (drive == null) {
-            frame.catalogue().ifPresent(found::claimFor);
+            IdProtoConverter.stamp(frame.getCatalogue()).ifPresent(found::claimFor);
             drive = id;
         }
         return found;
     }
 
-    private void handle(Drive target, IncomingFrame frame) {
-        ShardId shard = frame.shard();
-        boolean ends = !(frame.end() instanceof End.None);
+    private void handle(Drive target, WriteFrame frame, Optional<UnitData> unit) {
+        ShardId shard = IdProtoConverter.shard(frame.getShardId());
+        boolean ends = frame.hasSeal() || frame.hasAbort();
         if (failed.contains(shard)) {
             if (ends) {
                 failed.remove(shard);
@@ -117,7 +139,7 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
             return;
         }
         try {
-            write(target, shard, frame.unit(), frame.end());
+            write(target, shard, unit, frame);
             if (ends) {
                 finish(shard);
             }
@@ -154,18 +176,18 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
         failed.add(shard);
     }
 
-    private void write(Drive target, ShardId shard, Optional<UnitData> unit, End end) {
+    private void write(Drive target, ShardId shard, Optional<UnitData> unit, WriteFrame frame) {
         DiskBudget.Use use = target.budget().use(urgency);
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         try {
-            switch (end) {
-                case End.None _ -> {
+            switch (frame.getEndCase()) {
+                case END_NOT_SET -> {
                     target.append(shard, requireUnit(unit));
                     done = target.runsWritten();
                 }
-                case End.Abort _ -> target.abort(shard);
-                case End.Seal seal -> {
-                    done = sealed(target, shard, unit, seal);
+                case ABORT -> target.abort(shard);
+                case SEAL -> {
+                    done = sealed(target, shard, unit, frame.getSeal());
                     responses.sendWhenSealed(shard, done);
                 }
             }
@@ -174,15 +196,15 @@ final class WriteStream implements StreamObserver<IncomingFrame> {
         }
     }
 
-    private static CompletableFuture<Void> sealed(Drive target, ShardId shard, Optional<UnitData> unit, End.Seal seal) {
+    private static CompletableFuture<Void> sealed(Drive target, ShardId shard, Optional<UnitData> unit, Seal seal) {
         if (unit.isEmpty()) {
-            return target.seal(shard, seal.units(), seal.length());
+            return target.seal(shard, seal.getUnits(), seal.getLength());
         }
-        if (seal.units() != unit.get().stripe() + 1) {
+        if (seal.getUnits() != unit.get().stripe() + 1) {
             target.append(shard, unit.get());
-            return target.seal(shard, seal.units(), seal.length());
+            return target.seal(shard, seal.getUnits(), seal.getLength());
         }
-        return target.appendLast(shard, unit.get(), seal.length());
+        return target.appendLast(shard, unit.get(), seal.getLength());
     }
 
     private static UnitData requireUnit(Optional<UnitData> unit) {

@@ -3,6 +3,15 @@ package dev.anvil.storage.rpc;
 import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.storage.v1.WriteFrame;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.inprocess.InProcessSocketAddress;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
@@ -16,7 +25,9 @@ import org.springframework.stereotype.Component;
  * stops. So the node ends each stream as soon as no shard is being written on it.
  */
 @Component
-final class WriteStreams implements ApplicationListener<GrpcServerShutdownEvent> {
+final class WriteStreams implements ApplicationListener<GrpcServerShutdownEvent>, ServerInterceptor {
+    private static final Context.Key<Boolean> IN_PROCESS = Context.keyWithDefault("in-process", false);
+
     private final LocalDrives drives;
     private final Set<WriteStream> open = ConcurrentHashMap.newKeySet();
     private volatile boolean stopping;
@@ -25,8 +36,17 @@ final class WriteStreams implements ApplicationListener<GrpcServerShutdownEvent>
         this.drives = drives;
     }
 
-    StreamObserver<IncomingFrame> open(StreamObserver<WriteAnswer> out) {
-        WriteStream session = new WriteStream(drives, out, UrgencyHeader.current());
+    /** Marks the calls from this process, whose units cannot change on their way. */
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InProcessSocketAddress
+                ? Contexts.interceptCall(Context.current().withValue(IN_PROCESS, true), call, headers, next)
+                : next.startCall(call, headers);
+    }
+
+    StreamObserver<WriteFrame> open(StreamObserver<WriteAnswer> out) {
+        WriteStream session = new WriteStream(drives, out, UrgencyHeader.current(), IN_PROCESS.get());
         open.add(session);
         if (out instanceof ServerCallStreamObserver<WriteAnswer> call) {
             call.setOnCloseHandler(() -> open.remove(session));

@@ -13,12 +13,17 @@ import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
+import dev.anvil.runtime.channel.LocalShards;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.channel.UrgencyHeader;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.trace.RequestTracer;
 import dev.anvil.storage.v1.DeleteShardsRequest;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.ShardServiceGrpc;
+import dev.anvil.storage.v1.ShardUnit;
+import dev.anvil.storage.v1.SmallReadLimit;
 import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -35,7 +40,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to one drive: a write stream, which is reopened after a failure, reads and sockets. */
+/** The connection to one drive: a write stream, which is reopened after a failure, and the ways to read it. */
 final class DriveConnection {
     /** The protocol's limit for one call. */
     private static final int MAX_DELETES = 1000;
@@ -51,7 +56,9 @@ final class DriveConnection {
     private final ManagedChannel channel;
     private final Channel calls;
     private final Urgency urgency;
-    private final DriveMethodDescriptors methods;
+    private final boolean local;
+    private final Supplier<Optional<LocalShards>> localShards;
+    private final SmallReads smallReads;
     private final ShardSockets sockets;
     private final BufferPool buffers;
     private final Supplier<Optional<CatalogueStamp>> catalogue;
@@ -63,18 +70,19 @@ final class DriveConnection {
     DriveConnection(
             DriveId drive,
             HostPort address,
-            ManagedChannel channel,
+            ServiceChannelFactory channels,
             Urgency urgency,
-            DriveMethodDescriptors methods,
             ShardSockets sockets,
             BufferPool buffers,
             Supplier<Optional<CatalogueStamp>> catalogue) {
         this.drive = drive;
         this.address = address;
-        this.channel = channel;
+        this.channel = channels.openForData(address);
         this.calls = UrgencyHeader.attach(urgency, channel);
         this.urgency = urgency;
-        this.methods = methods;
+        this.local = channels.isLocal(address);
+        this.localShards = channels.localShards(address);
+        this.smallReads = new SmallReads(channel, System::nanoTime);
         this.sockets = sockets;
         this.buffers = buffers;
         this.catalogue = catalogue;
@@ -86,7 +94,7 @@ final class DriveConnection {
     }
 
     boolean isLocal() {
-        return methods.local();
+        return local;
     }
 
     boolean isLikelyReachable() {
@@ -161,7 +169,7 @@ final class DriveConnection {
             if (current == null || current.isClosed()) {
                 circuitBreaker.requirePermission();
                 resetBackoff();
-                current = new DriveWriteStream(drive, stamp, circuitBreaker, methods.local(), System::nanoTime);
+                current = new DriveWriteStream(drive, stamp, circuitBreaker, local, System::nanoTime);
                 start(current);
                 stream = current;
             }
@@ -175,15 +183,31 @@ final class DriveConnection {
     private void start(DriveWriteStream newStream) {
         Context previous = Context.ROOT.attach();
         try {
-            newStream.start(calls.newCall(methods.writeShards(), DriveWriteStream.OPTIONS));
+            newStream.start(calls.newCall(ShardServiceGrpc.getWriteShardsMethod(), DriveWriteStream.OPTIONS));
         } finally {
             Context.ROOT.detach(previous);
         }
     }
 
+    /** Chooses the cheapest way. Only a call of its own carries a trace to the node. */
     ShardRead read(ShardUnitRange range, ShardRead.Listener listener) {
         resetBackoff();
         Optional<CatalogueStamp> stamp = catalogue.get();
+        if (RequestTracer.isTracing()) {
+            return readByGrpc(range, stamp, listener);
+        }
+        Optional<LocalShards> ownNode = localShards.get();
+        if (ownNode.isPresent()) {
+            LocalShardRead read = new LocalShardRead(range, listener);
+            read.start(ownNode.get(), stamp, urgency);
+            return read;
+        }
+        if (urgency == Urgency.CLIENT && isOneSmallUnit(range)) {
+            Supplier<ShardRead> ordinaryCall = () -> readByGrpc(range, stamp, listener);
+            return smallReads
+                    .tryRead(GrpcShardRead.request(range, stamp), unit -> deliver(unit, range, listener), ordinaryCall)
+                    .orElseGet(ordinaryCall);
+        }
         Optional<ShardSocket> socket = socketFor(range.unitBytes(), range.stripes() >= UNITS_WORTH_WAITING);
         if (socket.isPresent()) {
             // A node delays background reads on purpose.
@@ -198,9 +222,24 @@ final class DriveConnection {
         return readByGrpc(range, stamp, listener);
     }
 
+    private static boolean isOneSmallUnit(ShardUnitRange range) {
+        return range.stripes() == 1
+                && range.unitBytes() > 0
+                && range.unitBytes() < SmallReadLimit.SMALL_READ_LIMIT_BYTES_VALUE;
+    }
+
+    private void deliver(ShardUnit onlyUnit, ShardUnitRange range, ShardRead.Listener listener) {
+        circuitBreaker.onReached();
+        try {
+            listener.onUnit(ReceivedUnits.copy(onlyUnit, range, range.firstStripe(), buffers));
+        } catch (ShardException defect) {
+            listener.onFailure(defect);
+        }
+    }
+
     private ShardRead readByGrpc(ShardUnitRange range, Optional<CatalogueStamp> stamp, ShardRead.Listener listener) {
-        GrpcShardRead read = new GrpcShardRead(drive, range, stamp, listener, circuitBreaker);
-        read.start(calls.newCall(methods.readShard(), CallOptions.DEFAULT));
+        GrpcShardRead read = new GrpcShardRead(drive, range, stamp, listener, buffers, circuitBreaker);
+        read.start(calls.newCall(ShardServiceGrpc.getReadShardMethod(), CallOptions.DEFAULT));
         return read;
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.blob.peer;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -7,6 +9,7 @@ import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -32,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * the socket. In addition, a ready call copies the message before {@code sendMessage} returns, so callers can reuse the
  * array of a unit.
  *
- * <p>Without a socket the marshaller copies the unit, see {@link DriveMethodDescriptors}. Such a call is ready only
- * while the drive is idle, so each small write would wait for the previous one. Therefore a few frames are queued.
+ * <p>Within a process, the drive gets the message itself, so the unit is copied. Such a call is ready only while the
+ * drive is idle, so each small write would wait for the previous one. Therefore a few frames are queued.
  */
 final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     /** The data that may be queued for the socket: enough to keep it busy while the next unit is prepared. */
@@ -74,7 +77,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private final Condition stateChanged = stateLock.newCondition();
 
-    private @Nullable ClientCall<OutgoingFrame, WriteAnswer> call;
+    private @Nullable ClientCall<WriteFrame, WriteAnswer> call;
     private boolean firstFrame = true;
     private boolean reached;
     private int responsesInBatch;
@@ -108,7 +111,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         this.circuitBreaker = circuitBreaker;
     }
 
-    void start(ClientCall<OutgoingFrame, WriteAnswer> newCall) {
+    void start(ClientCall<WriteFrame, WriteAnswer> newCall) {
         call = newCall;
         newCall.start(this, new Metadata());
         // Responses are small, so a second batch is always requested in advance.
@@ -226,8 +229,15 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         return true;
     }
 
+    /** Returns the content for a frame. The array may be reused when that frame has been sent. */
+    ByteString content(byte[] array, int offset, int length) {
+        return local
+                ? ByteString.copyFrom(array, offset, length)
+                : UnsafeByteOperations.unsafeWrap(array, offset, length);
+    }
+
     /** Sends a frame when the drive can accept it. */
-    void send(OutgoingFrame frame, Duration timeout, Patience patience) {
+    void send(WriteFrame.Builder frame, Duration timeout, Patience patience) {
         boolean locked = false;
         try {
             locked = lockForSending(timeout, patience);
@@ -237,9 +247,12 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                         ShardFailure.DRIVE_BUSY,
                         "drive " + drive + " did not accept this shard within " + timeout.toMillis() + " ms");
             }
-            int bytes = frame.unit() == null ? 0 : frame.unit().length();
+            int bytes = frame.getUnit().getData().size();
             reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout, patience);
-            send(firstFrame ? frame.with(new OutgoingFrame.Opening(drive.toString(), catalogue)) : frame);
+            if (firstFrame) {
+                frame.setDriveId(drive.toString()).setCatalogue(StampProtoConverter.message(catalogue));
+            }
+            send(frame.build());
             firstFrame = false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -251,7 +264,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private void send(OutgoingFrame frame) {
+    private void send(WriteFrame frame) {
         try {
             call().sendMessage(frame);
         } catch (IllegalStateException e) {
@@ -341,7 +354,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private ClientCall<OutgoingFrame, WriteAnswer> call() {
+    private ClientCall<WriteFrame, WriteAnswer> call() {
         return Objects.requireNonNull(call, "the stream was not started");
     }
 }

@@ -29,8 +29,6 @@ import java.util.function.Supplier;
 public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final ServiceChannelFactory channels;
     private final DriveAddresses addresses;
-    private final DriveMethodDescriptors remoteMethods;
-    private final DriveMethodDescriptors localMethods;
     private final ShardSockets sockets;
     private final BufferPool buffers;
     private final Duration writeTimeout;
@@ -60,8 +58,6 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         this.buffers = buffers;
         this.catalogue = catalogue;
         this.writeTimeout = settings.writeTimeout();
-        this.remoteMethods = DriveMethodDescriptors.of(buffers, false);
-        this.localMethods = DriveMethodDescriptors.of(buffers, true);
         this.urgency = Urgency.CLIENT;
     }
 
@@ -72,8 +68,6 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         this.buffers = parent.buffers;
         this.catalogue = parent.catalogue;
         this.writeTimeout = parent.writeTimeout;
-        this.remoteMethods = parent.remoteMethods;
-        this.localMethods = parent.localMethods;
         this.urgency = urgency;
     }
 
@@ -180,9 +174,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
             if (old != null) {
                 old.close();
             }
-            DriveMethodDescriptors methods = channels.isLocal(address) ? localMethods : remoteMethods;
-            return new DriveConnection(
-                    drive, address, channels.openForData(address), urgency, methods, sockets, buffers, catalogue);
+            return new DriveConnection(drive, address, channels, urgency, sockets, buffers, catalogue);
         });
     }
 

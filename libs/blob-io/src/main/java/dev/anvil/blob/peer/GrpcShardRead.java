@@ -1,5 +1,6 @@
 package dev.anvil.blob.peer;
 
+import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -9,6 +10,7 @@ import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.ReadShardRequest;
+import dev.anvil.storage.v1.ShardUnit;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -17,13 +19,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A call that streams units as they are requested. */
-final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> implements ShardRead {
+final class GrpcShardRead extends ClientCall.Listener<ShardUnit> implements ShardRead {
     private final DriveId drive;
     private final ShardUnitRange range;
     private final Optional<CatalogueStamp> catalogue;
     private final Listener listener;
+    private final BufferPool buffers;
     private final DriveCircuitBreaker circuitBreaker;
-    private @Nullable ClientCall<ReadShardRequest, IncomingShardUnit> call;
+    private @Nullable ClientCall<ReadShardRequest, ShardUnit> call;
     private int nextStripe;
     private boolean finished;
 
@@ -38,16 +41,18 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
             ShardUnitRange range,
             Optional<CatalogueStamp> catalogue,
             Listener listener,
+            BufferPool buffers,
             DriveCircuitBreaker circuitBreaker) {
         this.drive = drive;
         this.range = range;
         this.catalogue = catalogue;
         this.listener = listener;
+        this.buffers = buffers;
         this.circuitBreaker = circuitBreaker;
         this.nextStripe = range.firstStripe();
     }
 
-    void start(ClientCall<ReadShardRequest, IncomingShardUnit> newCall) {
+    void start(ClientCall<ReadShardRequest, ShardUnit> newCall) {
         call = newCall;
         newCall.start(this, new Metadata());
         newCall.sendMessage(request(range, catalogue));
@@ -82,19 +87,21 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
     }
 
     @Override
-    public void onMessage(IncomingShardUnit unit) {
-        Optional<ShardException> defect = unit.defect(range, nextStripe);
+    public void onMessage(ShardUnit unit) {
         if (finished) {
-            unit.bytes().release();
-        } else if (defect.isPresent()) {
-            unit.bytes().release();
-            abort(defect.get());
-        } else {
-            nextStripe++;
-            finished = nextStripe == range.firstStripe() + range.stripes();
-            complete = finished;
-            listener.onUnit(new FetchedUnit(unit.stripe(), unit.bytes()));
+            return;
         }
+        FetchedUnit fetched;
+        try {
+            fetched = ReceivedUnits.copy(unit, range, nextStripe, buffers);
+        } catch (ShardException defect) {
+            abort(defect);
+            return;
+        }
+        nextStripe++;
+        finished = nextStripe == range.firstStripe() + range.stripes();
+        complete = finished;
+        listener.onUnit(fetched);
     }
 
     @Override
@@ -125,7 +132,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
         listener.onFailure(failure);
     }
 
-    private ClientCall<ReadShardRequest, IncomingShardUnit> call() {
+    private ClientCall<ReadShardRequest, ShardUnit> call() {
         return Objects.requireNonNull(call, "the read was not started");
     }
 }

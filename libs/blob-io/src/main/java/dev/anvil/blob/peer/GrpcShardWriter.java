@@ -4,10 +4,13 @@ import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
-import dev.anvil.blob.peer.OutgoingFrame.End;
-import dev.anvil.blob.peer.OutgoingFrame.OutgoingUnit;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
+import dev.anvil.runtime.message.UuidBytes;
+import dev.anvil.storage.v1.Abort;
+import dev.anvil.storage.v1.Seal;
+import dev.anvil.storage.v1.Unit;
+import dev.anvil.storage.v1.WriteFrame;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
@@ -35,31 +38,39 @@ final class GrpcShardWriter implements ShardWriter {
     @Override
     public void append(byte[] array, int offset, int count) {
         requireOpen();
-        stream.send(new OutgoingFrame(null, shard, unit(array, offset, count), new End.None()), timeout, patience);
+        stream.send(frame().setUnit(unit(array, offset, count)), timeout, patience);
     }
 
     @Override
     public CompletableFuture<Void> appendAndSeal(byte[] array, int offset, int count) {
         requireOpen();
-        OutgoingUnit last = unit(array, offset, count);
-        stream.send(new OutgoingFrame(null, shard, last, new End.Seal(units, length)), timeout, patience);
-        sealing = true;
-        return result;
+        return seal(frame().setUnit(unit(array, offset, count)));
     }
 
     @Override
     public CompletableFuture<Void> seal() {
         requireOpen();
-        stream.send(new OutgoingFrame(null, shard, null, new End.Seal(units, length)), timeout, patience);
+        return seal(frame());
+    }
+
+    private CompletableFuture<Void> seal(WriteFrame.Builder last) {
+        stream.send(last.setSeal(Seal.newBuilder().setUnits(units).setLength(length)), timeout, patience);
         sealing = true;
         return result;
     }
 
-    private OutgoingUnit unit(byte[] array, int offset, int count) {
+    private WriteFrame.Builder frame() {
+        return WriteFrame.newBuilder().setShardId(UuidBytes.of(shard.value()));
+    }
+
+    private Unit.Builder unit(byte[] array, int offset, int count) {
         CRC32C crc = new CRC32C();
         crc.update(array, offset, count);
         length += count;
-        return new OutgoingUnit(units++, (int) crc.getValue(), array, offset, count);
+        return Unit.newBuilder()
+                .setStripe(units++)
+                .setCrc32C((int) crc.getValue())
+                .setData(stream.content(array, offset, count));
     }
 
     private void requireOpen() {
@@ -85,7 +96,7 @@ final class GrpcShardWriter implements ShardWriter {
         // the shard after its timeout.
         Thread.startVirtualThread(() -> {
             try {
-                stream.send(new OutgoingFrame(null, shard, null, new End.Abort()), timeout, Patience.unlimited());
+                stream.send(frame().setAbort(Abort.getDefaultInstance()), timeout, Patience.unlimited());
             } catch (ShardException _) {
                 return;
             }

@@ -115,8 +115,7 @@ final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
             bytes.release();
             throw e;
         }
-        IncomingShardUnit unit = new IncomingShardUnit(header.getStripe(), header.getCrc32C(), false, bytes);
-        Optional<ShardException> defect = unit.defect(range, range.firstStripe() + received);
+        Optional<ShardException> defect = ReceivedUnits.defect(header, bytes, range, range.firstStripe() + received);
         if (defect.isPresent()) {
             bytes.release();
             fail(defect.get());
@@ -126,7 +125,7 @@ final class SocketShardRead implements ShardRead, ShardSocket.Transfer {
         if (cancelled) {
             bytes.release();
         } else {
-            listener.onUnit(new FetchedUnit(unit.stripe(), bytes));
+            listener.onUnit(new FetchedUnit(header.getStripe(), bytes));
         }
     }
 

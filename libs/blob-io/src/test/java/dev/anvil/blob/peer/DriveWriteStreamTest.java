@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
+import com.google.protobuf.ByteString;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
-import dev.anvil.model.BlobId;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
-import dev.anvil.model.ShardId;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.storage.v1.Unit;
 import dev.anvil.storage.v1.WriteAnswer;
+import dev.anvil.storage.v1.WriteFrame;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -147,12 +147,8 @@ final class DriveWriteStreamTest {
         return call.sent;
     }
 
-    private static OutgoingFrame frame(int bytes) {
-        return new OutgoingFrame(
-                null,
-                ShardId.of(BlobId.create(Instant.now()), 0),
-                new OutgoingFrame.OutgoingUnit(0, 0, new byte[bytes], 0, bytes),
-                new OutgoingFrame.End.Seal(1, bytes));
+    private static WriteFrame.Builder frame(int bytes) {
+        return WriteFrame.newBuilder().setUnit(Unit.newBuilder().setData(ByteString.copyFrom(new byte[bytes])));
     }
 
     private DriveWriteStream stream() {
@@ -164,7 +160,7 @@ final class DriveWriteStreamTest {
     }
 
     /** Is busy after each frame, as a call in the same process. */
-    private static final class FakeCall extends ClientCall<OutgoingFrame, WriteAnswer> {
+    private static final class FakeCall extends ClientCall<WriteFrame, WriteAnswer> {
         private boolean ready = true;
         private long requested;
         private int sent;
@@ -189,7 +185,7 @@ final class DriveWriteStreamTest {
         }
 
         @Override
-        public void sendMessage(OutgoingFrame frame) {
+        public void sendMessage(WriteFrame frame) {
             sent++;
             ready = false;
         }

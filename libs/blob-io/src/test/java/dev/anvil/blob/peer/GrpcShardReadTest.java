@@ -2,6 +2,7 @@ package dev.anvil.blob.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
@@ -12,6 +13,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.ReadShardRequest;
+import dev.anvil.storage.v1.ShardUnit;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -41,6 +43,7 @@ final class GrpcShardReadTest {
                     failures.add(failure);
                 }
             },
+            new BufferPool(0),
             circuitBreaker);
 
     @Test
@@ -72,11 +75,11 @@ final class GrpcShardReadTest {
      * A call whose channel has just failed: it is closed before its start is complete. It is as strict as gRPC's own
      * calls.
      */
-    private static final class ClosingCall extends ClientCall<ReadShardRequest, IncomingShardUnit> {
+    private static final class ClosingCall extends ClientCall<ReadShardRequest, ShardUnit> {
         private boolean cancelled;
 
         @Override
-        public void start(Listener<IncomingShardUnit> listener, Metadata headers) {
+        public void start(Listener<ShardUnit> listener, Metadata headers) {
             listener.onClose(Status.UNAVAILABLE, new Metadata());
         }
 

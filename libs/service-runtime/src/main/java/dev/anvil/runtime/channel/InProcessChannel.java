@@ -8,17 +8,15 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerMethodDefinition;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A channel to a server in this process. Calls of the methods that permit it need no transport: a unary call is
- * executed on the calling thread ({@link InProcessCall}), and a stream of responses on a thread of its own
- * ({@link InProcessStreamingCall}). All others use gRPC's in-process transport. A shutdown refuses new calls,
- * but only ends those that use the transport.
+ * A channel to a server in this process. A unary call of a method that permits it needs no transport, and is executed
+ * on the calling thread ({@link InProcessCall}). All others use gRPC's in-process transport. A shutdown refuses new
+ * calls, but only ends those that use the transport.
  */
 final class InProcessChannel extends ManagedChannel {
     private final ManagedChannel transport;
@@ -41,9 +39,7 @@ final class InProcessChannel extends ManagedChannel {
         public <ReqT, RespT> ClientCall<ReqT, RespT> newCall(
                 MethodDescriptor<ReqT, RespT> method, CallOptions options) {
             ServerMethodDefinition<?, ?> definition = Objects.requireNonNull(methods.get(method.getFullMethodName()));
-            return method.getType() == MethodType.UNARY
-                    ? new InProcessCall<>((ServerMethodDefinition<ReqT, RespT>) definition, options)
-                    : new InProcessStreamingCall<>(method, (ServerMethodDefinition<ReqT, ?>) definition);
+            return new InProcessCall<>((ServerMethodDefinition<ReqT, RespT>) definition, options);
         }
 
         @Override
@@ -54,11 +50,7 @@ final class InProcessChannel extends ManagedChannel {
 
     @Override
     public <ReqT, RespT> ClientCall<ReqT, RespT> newCall(MethodDescriptor<ReqT, RespT> method, CallOptions options) {
-        boolean supported = method.getType() == MethodType.UNARY
-                || (method.getType() == MethodType.SERVER_STREAMING
-                        && options.getDeadline() == null
-                        && options.getExecutor() == null);
-        boolean direct = supported && methods.containsKey(method.getFullMethodName()) && !transport.isShutdown();
+        boolean direct = methods.containsKey(method.getFullMethodName()) && !transport.isShutdown();
         return (direct ? directChannel : transport).newCall(method, options);
     }
 

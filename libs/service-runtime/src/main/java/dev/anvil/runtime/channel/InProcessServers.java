@@ -26,19 +26,12 @@ public final class InProcessServers {
     /**
      * @param name the name of the in-process server with the same services
      * @param unaryMethods those that may run on the thread of the caller, by their full names
-     * @param streamingMethods those with a stream of responses, by their full names. An address can be added before
-     * its server has started, so they may appear later
      */
-    record Server(
-            String host,
-            String name,
-            Map<String, ServerMethodDefinition<?, ?>> unaryMethods,
-            Map<String, ServerMethodDefinition<?, ?>> streamingMethods) {}
+    record Server(String host, String name, Map<String, ServerMethodDefinition<?, ?>> unaryMethods) {}
 
     private final Map<HostPort, Supplier<List<HostPort>>> aliases = new ConcurrentHashMap<>();
     private final Map<Integer, Server> byPort = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, ServerMethodDefinition<?, ?>>> streamingMethodsByServer =
-            new ConcurrentHashMap<>();
+    private final Map<String, LocalShards> shardsByServer = new ConcurrentHashMap<>();
 
     /**
      * @param address the address that the server is bound to
@@ -46,22 +39,25 @@ public final class InProcessServers {
      * @param onCallingThread whether the unary methods of the services may run on the thread of the caller
      */
     public void add(HostPort address, String name, List<ServerServiceDefinition> services, boolean onCallingThread) {
-        var streamingMethods = streamingMethodsByServer.computeIfAbsent(name, _ -> new ConcurrentHashMap<>());
-        streamingMethods.putAll(methods(services, MethodType.SERVER_STREAMING));
         byPort.put(
-                address.port(),
-                new Server(
-                        address.host(),
-                        name,
-                        onCallingThread ? methods(services, MethodType.UNARY) : Map.of(),
-                        streamingMethods));
+                address.port(), new Server(address.host(), name, onCallingThread ? unaryMethods(services) : Map.of()));
     }
 
-    private static Map<String, ServerMethodDefinition<?, ?>> methods(
-            List<ServerServiceDefinition> services, MethodType type) {
+    /** Adds the drives of the in-process server with this name. Its addresses may be known before it has started. */
+    public void addShards(String name, LocalShards shards) {
+        shardsByServer.put(name, shards);
+    }
+
+    /** Returns a supplier that is empty until a storage node of this process serves the address. */
+    Supplier<Optional<LocalShards>> shardsAt(HostPort address) {
+        Optional<String> name = find(address).map(Server::name);
+        return () -> name.map(shardsByServer::get);
+    }
+
+    private static Map<String, ServerMethodDefinition<?, ?>> unaryMethods(List<ServerServiceDefinition> services) {
         return services.stream()
                 .flatMap(service -> service.getMethods().stream())
-                .filter(method -> method.getMethodDescriptor().getType() == type)
+                .filter(method -> method.getMethodDescriptor().getType() == MethodType.UNARY)
                 .collect(Collectors.toUnmodifiableMap(
                         method -> method.getMethodDescriptor().getFullMethodName(), method -> method));
     }

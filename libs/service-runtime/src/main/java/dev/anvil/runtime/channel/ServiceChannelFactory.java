@@ -99,22 +99,22 @@ public final class ServiceChannelFactory {
                         overNetwork(addresses, interceptors).executor(callbacks).build()));
     }
 
-    /**
-     * Opens a channel for streams that transfer data. Callbacks run on the event loop and must not block. Methods with
-     * a stream of responses must meet the conditions of {@link InProcessStreamingCall}.
-     */
+    /** Opens a channel for streams that transfer data. Callbacks run on the event loop and must not block. */
     public ManagedChannel openForData(HostPort address) {
         ClientInterceptor[] interceptors = interceptors(() -> DEFAULT_DEADLINE);
         return inProcess
                 .find(address)
-                .<ManagedChannel>map(server -> new InProcessChannel(
-                        inProcess(server, interceptors).directExecutor().build(),
-                        server.streamingMethods(),
-                        interceptors))
+                .<ManagedChannel>map(server ->
+                        inProcess(server, interceptors).directExecutor().build())
                 .orElseGet(() -> ReconnectBackoffLimiter.watch(overNetwork(List.of(address), interceptors)
                         .flowControlWindow(DATA_FLOW_WINDOW_BYTES)
                         .directExecutor()
                         .build()));
+    }
+
+    /** Returns a supplier that is empty unless a storage node of this process has started to serve the address. */
+    public Supplier<Optional<LocalShards>> localShards(HostPort address) {
+        return inProcess.shardsAt(address);
     }
 
     /** Connects to the port of a service with the same TLS and secret as a channel. It may block for seconds. */

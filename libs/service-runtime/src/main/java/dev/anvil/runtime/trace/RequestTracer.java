@@ -58,6 +58,11 @@ public final class RequestTracer implements AutoCloseable {
                 .build());
     }
 
+    /** Returns whether this thread serves a request whose spans are exported. */
+    public static boolean isTracing() {
+        return Span.current().getSpanContext().isSampled();
+    }
+
     Tracer tracer() {
         return tracer;
     }
