@@ -10,8 +10,25 @@ image:
   registry: ""
   repository: anvil
   tag: ""
+  # Pins the images: {gateway-service: sha256:..., metadata-service: ...}. The key of the image with all services is anvil.
+  digests: {}
   pullPolicy: IfNotPresent
   pullSecrets: []
+
+# Values for every pod of the chart. The section of each workload, such as `gateway`, `backup` or `postgresql.bundled`,
+# accepts the same keys, and also extraEnv. Those with an account of their own accept serviceAccountAnnotations.
+pods:
+  podAnnotations: {}
+  podLabels: {}
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  # A podAntiAffinity replaces the preference for different machines, but not separateMachines.
+  affinity: {}
+  # Replaces the preference for different zones. Without a labelSelector, a constraint counts the pods of its workload.
+  topologySpreadConstraints: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # Three pods, each with all services, the console and the included PostgreSQL, instead of pods for each service. It
 # cannot be changed after the installation (docs/operations/kubernetes.md).
@@ -27,8 +44,6 @@ compact:
     limits: { memory: 2Gi }
   # Never runs two pods on one machine, whose loss would stop the store. Set false to try it on one machine.
   separateMachines: true
-  nodeSelector: {}
-  tolerations: []
 
 secrets:
   # The name of a Secret with the keys cluster-secret, jwt-secret, encryption-key, admin-client-id and
@@ -44,6 +59,7 @@ secrets:
 
 tls:
   # A Secret with tls.crt and tls.key: the gateways accept only TLS. Empty: plain text, for a proxy that terminates TLS.
+  # The console also needs the key ca.crt, which cert-manager adds for a private authority.
   clients: ""
   # A Secret with tls.crt, tls.key and ca.crt for the DNS name anvil-cluster, for example from cert-manager: all
   # services use mutual TLS with each other (docs/operations/security.md).
@@ -85,6 +101,8 @@ postgresql:
   # bundled: one PostgreSQL pod for evaluation. cloudnativepg: two clusters of the CloudNativePG operator. external:
   # your databases. To change it later, see "Changing the database" in docs/operations/kubernetes.md.
   mode: bundled
+  # For each database, unless it is external. It is enough for 14 metadata pods. A change restarts PostgreSQL.
+  maxConnections: 300
   bundled:
     image: postgres:18
     password: ""
@@ -101,7 +119,12 @@ postgresql:
     resources:
       requests: { cpu: "1", memory: 2Gi }
       limits: { memory: 2Gi }
-    backup: {}
+    # Continuous backups by the Barman Cloud plugin, which must be installed.
+    backup:
+      # The name of an ObjectStore of that plugin in this namespace. Empty: no such backups.
+      objectStore: ""
+      # For the full backups. The first field is the second.
+      schedule: "0 47 1 * * *"
   external:
     # A Secret with the keys global-url and regional-url. Alternatively set the URLs below.
     existingSecret: ""
@@ -110,6 +133,7 @@ postgresql:
 
 gateway:
   replicas: 2
+  # The domain for bucket names in the host, such as photos.s3.example.com. The Ingress then serves its wildcard too.
   s3Domain: ""
   # The maximum number of concurrent requests per pod. 0: calculated from the heap size.
   maxRequests: 0
@@ -138,8 +162,6 @@ gateway:
     # adapter). 0: only CPU.
     requestsServed: 0
   disruptionBudget: { maxUnavailable: 1 }
-  nodeSelector: {}
-  tolerations: []
 
 # A management node: a further gateway for the administration API and the console, which gets no requests of clients.
 # Its other settings are those of `gateway`.
@@ -150,8 +172,6 @@ adminGateway:
   resources:
     requests: { cpu: 100m, memory: 512Mi }
     limits: { memory: 1Gi }
-  nodeSelector: {}
-  tolerations: []
 
 # Redis, in which gateways share credentials and buckets. It reduces the queries of many gateways to the global database.
 sharedCache:
@@ -178,8 +198,6 @@ metadata:
     limits: { memory: 1Gi }
   autoscaling: { enabled: false, min: 2, max: 6, cpuPercent: 70 }
   disruptionBudget: { maxUnavailable: 1 }
-  nodeSelector: {}
-  tolerations: []
 
 membership:
   replicas: 3
@@ -189,8 +207,6 @@ membership:
     requests: { cpu: 100m, memory: 256Mi }
     limits: { memory: 512Mi }
   disruptionBudget: { maxUnavailable: 1 }
-  nodeSelector: {}
-  tolerations: []
 
 storage:
   # The number of storage nodes. The shards of an object are distributed over the nodes. The default scheme 4+2 needs
@@ -213,8 +229,6 @@ storage:
   separateMachines: false
   # At most the number of nodes that an object can lose, which the chart checks: two with 4+2 on six nodes.
   disruptionBudget: { maxUnavailable: 1 }
-  nodeSelector: {}
-  tolerations: []
 
 gcWorker:
   replicas: 2
@@ -226,8 +240,6 @@ gcWorker:
     limits: { memory: 1Gi }
   autoscaling: { enabled: false, min: 1, max: 6, cpuPercent: 70 }
   disruptionBudget: { maxUnavailable: 1 }
-  nodeSelector: {}
-  tolerations: []
 
 # The web console. It needs no rights: people sign in with their access keys.
 console:
@@ -239,8 +251,6 @@ console:
   resources:
     requests: { cpu: 50m, memory: 256Mi }
     limits: { memory: 512Mi }
-  nodeSelector: {}
-  tolerations: []
 
 # The format of the logs: logstash, ecs or gelf for one JSON document per line; empty for plain text.
 logFormat: logstash

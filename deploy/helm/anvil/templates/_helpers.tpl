@@ -32,6 +32,18 @@ argocd.argoproj.io/sync-options: Prune=false,Delete=false
 {{- fail "image.registry is empty: use the chart of a release, which names its images. Or build and push them with `deploy/images/build REGISTRY/anvil`, then set image.registry=REGISTRY (localhost for images that were built on the nodes)" }}
 {{- end -}}
 {{ .registry }}/{{ .repository }}{{ with $.service }}/{{ . }}{{ end }}:{{ .tag | default $.root.Chart.AppVersion }}
+{{- if .digests }}@{{ required (printf "image.digests has no entry for %s: pin all images that the release uses" ($.service | default "anvil")) (get .digests ($.service | default "anvil")) }}{{ end }}
+{{- end -}}
+{{- end -}}
+
+{{/* Fails if a value, or any value of a section, is set although it has no effect. Takes path, value, default and reason. */}}
+{{- define "anvil.requireDefault" -}}
+{{- if kindIs "map" .value -}}
+{{- range $key, $value := .value -}}
+{{- include "anvil.requireDefault" (dict "path" (printf "%s.%s" $.path $key) "value" $value "default" (get ($.default | default dict) $key) "reason" $.reason) -}}
+{{- end -}}
+{{- else if and (or .value .default) (ne (toJson .value) (toJson .default)) -}}
+{{- fail (printf "%s does not apply %s: remove it%s" .path .reason (ternary "" (printf ", or set it back to %s" (toJson .default)) (empty .default))) -}}
 {{- end -}}
 {{- end -}}
 
@@ -108,9 +120,6 @@ capabilities:
 - name: ANVIL_CLUSTER_TLS_CA
   value: /etc/anvil/services-tls/ca.crt
 {{- end }}
-{{- with .root.Values.extraEnv }}
-{{ toYaml . }}
-{{- end }}
 {{- end -}}
 
 {{- define "anvil.tlsMounts" -}}
@@ -153,13 +162,10 @@ capabilities:
       fieldPath: metadata.labels['topology.kubernetes.io/zone']
 {{- end -}}
 
+{{/* The first pod, and then any. The list must not depend on their number, or scaling them would restart all services. */}}
 {{- define "anvil.membershipAddresses" -}}
-{{- $addresses := list -}}
 {{- $name := include "anvil.name" (dict "root" . "component" "membership") -}}
-{{- range $i := until (int .Values.membership.replicas) -}}
-{{- $addresses = append $addresses (printf "%s-%d.%s:50081" $name $i $name) -}}
-{{- end -}}
-{{ join "," $addresses }}
+{{ $name }}-0.{{ $name }}:50081,{{ $name }}:50081
 {{- end -}}
 
 {{- define "anvil.bootstrapAddresses" -}}
@@ -188,47 +194,6 @@ readinessProbe:
   periodSeconds: 3
   timeoutSeconds: 3
   failureThreshold: 2
-{{- end -}}
-
-{{- define "anvil.spread" -}}
-topologySpreadConstraints:
-  - maxSkew: 1
-    topologyKey: topology.kubernetes.io/zone
-    whenUnsatisfiable: ScheduleAnyway
-    labelSelector:
-      matchLabels: {{- include "anvil.selector" . | nindent 8 }}
-affinity:
-  podAntiAffinity:
-    {{- if dig "separateMachines" false (.values | default dict) }}
-    requiredDuringSchedulingIgnoredDuringExecution:
-      - topologyKey: kubernetes.io/hostname
-        labelSelector:
-          matchLabels: {{- include "anvil.selector" . | nindent 12 }}
-    {{- else }}
-    preferredDuringSchedulingIgnoredDuringExecution:
-      - weight: 100
-        podAffinityTerm:
-          topologyKey: kubernetes.io/hostname
-          labelSelector:
-            matchLabels: {{- include "anvil.selector" . | nindent 14 }}
-    {{- end }}
-{{- end -}}
-
-{{- define "anvil.scheduling" -}}
-{{- with .nodeSelector }}
-nodeSelector: {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- with .tolerations }}
-tolerations: {{- toYaml . | nindent 2 }}
-{{- end }}
-{{- end -}}
-
-{{/* The connections of all metadata pods to each database: the maximum number of pods and two more during an update, doubled as a
-     reserve for manual scaling. */}}
-{{- define "anvil.databaseConnections" -}}
-{{- $v := .Values.metadata -}}
-{{- $pods := int (ternary $v.autoscaling.max $v.replicas $v.autoscaling.enabled) -}}
-{{- mul 2 (add $pods 2) (add (int $v.poolSize) 2) -}}
 {{- end -}}
 
 {{/* The settings of the databases, for metadata and backups only. */}}
@@ -367,6 +332,9 @@ kind: ServiceAccount
 metadata:
   name: {{ include "anvil.name" . }}
   labels: {{- include "anvil.labels" . | nindent 4 }}
+  {{- with .values.serviceAccountAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
 {{- end -}}
 

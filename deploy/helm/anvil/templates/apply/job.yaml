@@ -1,6 +1,6 @@
 {{- $v := .Values.apply }}
 {{- if include "anvil.applies" . }}
-{{- $c := dict "root" . "component" "apply" }}
+{{- $c := dict "root" . "component" "apply" "values" $v "foreign" true }}
 {{- if and $v.manifest $v.existingConfigMap }}
 {{- fail "apply.manifest and apply.existingConfigMap are both set: remove one of them" }}
 {{- end }}
@@ -31,20 +31,14 @@ spec:
   # Its log shows the changes, or the mistakes.
   ttlSecondsAfterFinished: 86400
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       restartPolicy: Never
-      automountServiceAccountToken: false
-      enableServiceLinks: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.scheduling" (ternary .Values.compact .Values.gateway .Values.compact.enabled) | nindent 6 }}
       containers:
         - name: apply
-          image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          image: {{ include "anvil.image" $c }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           command: [anvil]
@@ -61,6 +55,7 @@ spec:
             - name: ANVIL_CA_FILE
               value: /etc/anvil/clients-tls/tls.crt
             {{- end }}
+            {{- include "anvil.extraEnv" (list $c 12) }}
           resources:
             requests: { cpu: 100m, memory: 256Mi }
             limits: { memory: 512Mi }
@@ -70,6 +65,7 @@ spec:
             {{- if .Values.tls.clients }}
             - { name: clients-tls, mountPath: /etc/anvil/clients-tls, readOnly: true }
             {{- end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
@@ -86,4 +82,5 @@ spec:
             secretName: {{ . }}
             items: [{ key: tls.crt, path: tls.crt }]
         {{- end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
 {{- end }}

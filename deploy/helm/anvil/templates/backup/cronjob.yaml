@@ -1,5 +1,5 @@
 {{- if .Values.backup.to }}
-{{- $c := dict "root" . "component" "backup" }}
+{{- $c := dict "root" . "component" "backup" "values" .Values.backup }}
 {{- $v := .Values.backup }}
 apiVersion: batch/v1
 kind: CronJob
@@ -13,21 +13,16 @@ spec:
     spec:
       backoffLimit: 1
       template:
-        metadata:
-          labels: {{- include "anvil.selector" $c | nindent 12 }}
+        metadata: {{- include "anvil.podMetadata" $c | nindent 10 }}
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
+          {{- include "anvil.podSettings" $c | nindent 10 }}
           # The first process of the pod then removes the ended processes of the temporary PostgreSQL.
           shareProcessNamespace: true
           securityContext: {{- include "anvil.podSecurity" . | nindent 12 }}
-          {{- with .Values.image.pullSecrets }}
-          imagePullSecrets: {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- include "anvil.scheduling" .Values.metadata | nindent 10 }}
           containers:
             - name: backup
-              image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+              image: {{ include "anvil.image" $c }}
               imagePullPolicy: {{ .Values.image.pullPolicy }}
               securityContext: {{- include "anvil.containerSecurity" . | nindent 16 }}
               args: [backup, create, --keep, {{ $v.keep | quote }}]
@@ -48,9 +43,7 @@ spec:
                 - name: ANVIL_BACKUP_CA
                   value: /etc/anvil/trusted-authorities/ca.crt
                 {{- end }}
-                {{- with .Values.extraEnv }}
-                {{- toYaml . | nindent 16 }}
-                {{- end }}
+                {{- include "anvil.extraEnv" (list $c 16) }}
               resources: {{- toYaml $v.resources | nindent 16 }}
               volumeMounts:
                 - { name: tmp, mountPath: /tmp }
@@ -58,6 +51,7 @@ spec:
                 {{- if .Values.tls.trustedAuthorities }}
                 - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
                 {{- end }}
+                {{- include "anvil.extraVolumeMounts" (list $c 16) }}
           volumes:
             - name: tmp
               emptyDir: { sizeLimit: 256Mi }
@@ -68,4 +62,5 @@ spec:
             - name: trusted-authorities
               configMap: { name: {{ . }} }
             {{- end }}
+            {{- include "anvil.extraVolumes" (list $c 12) }}
 {{- end }}

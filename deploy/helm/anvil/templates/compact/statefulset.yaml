@@ -1,7 +1,7 @@
 {{- if .Values.compact.enabled }}
 {{- /* The pods have the labels of gateways, so that the Services, routes and monitors of the other mode lead to them. */}}
 {{- $v := .Values.compact }}
-{{- $c := dict "root" . "component" "gateway" "values" $v }}
+{{- $c := dict "root" . "component" "gateway" "values" $v "spread" true }}
 {{- $full := include "anvil.fullname" . }}
 {{- $domain := printf "%s-nodes.%s.svc" $full .Release.Namespace }}
 {{- $catalogue := list }}
@@ -35,22 +35,14 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
-      # Their variables, such as ANVIL_CONSOLE_PORT, would be taken for settings.
-      enableServiceLinks: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       # The pause container then removes ended processes of PostgreSQL, which could not be started again beside them.
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 120
       securityContext: {{- omit (include "anvil.podSecurity" . | fromYaml) "runAsUser" "runAsGroup" | toYaml | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
       containers:
         - name: anvil
           image: {{ include "anvil.image" $c }}
@@ -90,6 +82,7 @@ spec:
               value: /etc/anvil/trusted-authorities/ca.crt
             {{- end }}
             {{- end }}
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -121,6 +114,7 @@ spec:
             {{- if .Values.tls.trustedAuthorities }}
             - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
             {{- end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
@@ -128,6 +122,7 @@ spec:
         - name: trusted-authorities
           configMap: { name: {{ . }} }
         {{- end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
   volumeClaimTemplates:
     {{- range $name, $claim := $claims }}
     - metadata:

@@ -1,5 +1,5 @@
 {{- if and .Values.console.enabled (not .Values.compact.enabled) }}
-{{- $c := dict "root" . "component" "console" "service" "console-service" "values" .Values.console }}
+{{- $c := dict "root" . "component" "console" "service" "console-service" "values" .Values.console "spread" true }}
 {{- $v := .Values.console }}
 {{- $prefix := printf "%s://%s" (ternary "https" "http" (not (empty .Values.tls.clients))) (include "anvil.fullname" .) }}
 {{- $gateway := printf "%s-%s" $prefix (ternary "admin" "gateway" .Values.adminGateway.enabled) }}
@@ -15,19 +15,11 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
-      # Kubernetes would set ANVIL_CONSOLE_PORT to the URL of the Service anvil-console.
-      enableServiceLinks: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
       containers:
         - name: console
           image: {{ include "anvil.image" $c }}
@@ -43,6 +35,11 @@ spec:
               value: {{ $v.publicS3Endpoint | default (printf "%s-gateway:9000" $prefix) | quote }}
             - name: ANVIL_TRUSTED_PROXIES
               value: {{ join "," .Values.gateway.trustedProxies | quote }}
+            {{- if .Values.tls.clients }}
+            - name: ANVIL_CONSOLE_CA
+              value: /etc/anvil/clients-tls/ca.crt
+            {{- end }}
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: management, containerPort: 9001 }
           {{- include "anvil.probes" . | nindent 10 }}
@@ -50,10 +47,21 @@ spec:
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- if .Values.tls.clients }}
+            - { name: clients-tls, mountPath: /etc/anvil/clients-tls, readOnly: true }
+            {{- end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- with .Values.tls.clients }}
+        - name: clients-tls
+          secret:
+            secretName: {{ . }}
+            items: [{ key: ca.crt, path: ca.crt }]
+        {{- end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
 ---
 apiVersion: v1
 kind: Service

@@ -6,7 +6,7 @@
 {{- range $component := include "anvil.gateways" . | splitList "," }}
 {{- $admin := eq $component "admin" }}
 {{- $own := ternary $.Values.adminGateway $v $admin }}
-{{- $c := dict "root" $ "component" $component "service" "gateway-service" "values" $own }}
+{{- $c := dict "root" $ "component" $component "service" "gateway-service" "values" $own "spread" true }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -26,18 +26,12 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       terminationGracePeriodSeconds: 75
       securityContext: {{- include "anvil.podSecurity" $ | nindent 8 }}
-      {{- with $.Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $own | nindent 6 }}
       containers:
         - name: gateway
           image: {{ include "anvil.image" $c }}
@@ -93,6 +87,7 @@ spec:
                   name: {{ include "anvil.secretName" $ }}
                   key: encryption-key
             {{- with include "anvil.acceptedSecret" (list $ "ANVIL_SECRET_DECRYPTION_KEYS" "decryption-keys") }}{{ . | nindent 12 }}{{ end }}
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -108,6 +103,7 @@ spec:
             {{- if $.Values.tls.trustedAuthorities }}
             - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
             {{- end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
@@ -120,5 +116,6 @@ spec:
         - name: trusted-authorities
           configMap: { name: {{ . }} }
         {{- end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
 {{- end }}
 {{- end }}

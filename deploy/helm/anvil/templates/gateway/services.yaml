@@ -15,7 +15,7 @@ spec:
     # The public gRPC API. The port also serves S3.
     - { name: api, port: 50051, targetPort: api }
 {{- if .Values.adminGateway.enabled }}
-{{- $c := dict "root" . "component" "admin" }}
+{{- $c := dict "root" . "component" "admin" "values" .Values.adminGateway }}
 ---
 {{ include "anvil.serviceAccount" $c }}
 ---

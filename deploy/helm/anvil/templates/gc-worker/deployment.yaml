@@ -1,5 +1,5 @@
 {{- if not .Values.compact.enabled }}
-{{- $c := dict "root" . "component" "gc-worker" "service" "gc-worker-service" "values" .Values.gcWorker }}
+{{- $c := dict "root" . "component" "gc-worker" "service" "gc-worker-service" "values" .Values.gcWorker "spread" true }}
 {{- $v := .Values.gcWorker }}
 apiVersion: apps/v1
 kind: Deployment
@@ -13,18 +13,12 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       terminationGracePeriodSeconds: 60
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
       containers:
         - name: gc-worker
           image: {{ include "anvil.image" $c }}
@@ -39,6 +33,7 @@ spec:
               value: {{ include "anvil.membershipAddresses" . }}
             - name: ANVIL_WORKER_CONCURRENCY
               value: {{ $v.concurrency | quote }}
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: management, containerPort: 20092 }
           {{- include "anvil.probes" . | nindent 10 }}
@@ -46,8 +41,10 @@ spec:
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
 {{- end }}

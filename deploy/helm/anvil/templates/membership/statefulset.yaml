@@ -1,5 +1,5 @@
 {{- if not .Values.compact.enabled }}
-{{- $c := dict "root" . "component" "membership" "service" "membership-service" "values" .Values.membership }}
+{{- $c := dict "root" . "component" "membership" "service" "membership-service" "values" .Values.membership "spread" true }}
 {{- $v := .Values.membership }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -13,18 +13,12 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       terminationGracePeriodSeconds: 30
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
       containers:
         - name: membership
           image: {{ include "anvil.image" $c }}
@@ -45,6 +39,7 @@ spec:
               value: {{ include "anvil.bootstrapAddresses" . }}
             - name: ENABLE_MDNS
               value: "false"
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: grpc, containerPort: 50081 }
             - { name: management, containerPort: 20082 }
@@ -55,10 +50,12 @@ spec:
             - { name: tmp, mountPath: /tmp }
             {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 12 }}{{ end }}
             - { name: data, mountPath: /data }
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,5 +1,5 @@
 {{- if not .Values.compact.enabled }}
-{{- $c := dict "root" . "component" "metadata" "service" "metadata-service" "values" .Values.metadata }}
+{{- $c := dict "root" . "component" "metadata" "service" "metadata-service" "values" .Values.metadata "spread" true }}
 {{- $v := .Values.metadata }}
 apiVersion: apps/v1
 kind: Deployment
@@ -16,18 +16,12 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       terminationGracePeriodSeconds: 60
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
       containers:
         - name: metadata
           image: {{ include "anvil.image" $c }}
@@ -57,6 +51,7 @@ spec:
                 secretKeyRef:
                   name: {{ include "anvil.secretName" . }}
                   key: admin-client-secret
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: grpc, containerPort: 50061 }
             - { name: management, containerPort: 20062 }
@@ -66,8 +61,10 @@ spec:
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
 {{- end }}

@@ -1,6 +1,10 @@
 {{- if .Values.ingress.enabled }}
 {{- $c := dict "root" . "component" "gateway" }}
 {{- $v := .Values.ingress }}
+{{- $hosts := list $v.host }}
+{{- with .Values.gateway.s3Domain }}
+{{- $hosts = uniq (concat $hosts (list . (printf "*.%s" .))) }}
+{{- end }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -24,11 +28,12 @@ spec:
   ingressClassName: {{ $v.className }}
   {{- with $v.tlsSecret }}
   tls:
-    - hosts: [{{ $v.host }}]
+    - hosts: {{ toJson $hosts }}
       secretName: {{ . }}
   {{- end }}
   rules:
-    - host: {{ $v.host }}
+    {{- range $hosts }}
+    - host: {{ quote . }}
       http:
         paths:
           - path: /
@@ -37,6 +42,7 @@ spec:
               service:
                 name: {{ include "anvil.name" $c }}
                 port: { name: s3 }
+    {{- end }}
 {{- if $v.consoleHost }}
 {{- if not (or .Values.console.enabled .Values.compact.enabled) }}
 {{- fail "ingress.consoleHost is set, but there is no console: set console.enabled=true" }}

@@ -1,5 +1,5 @@
 {{- if and (eq .Values.postgresql.mode "bundled") (not .Values.compact.enabled) }}
-{{- $c := dict "root" . "component" "postgres" }}
+{{- $c := dict "root" . "component" "postgres" "values" .Values.postgresql.bundled "foreign" true }}
 {{- $v := .Values.postgresql.bundled }}
 {{- $name := include "anvil.name" $c }}
 {{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
@@ -40,12 +40,7 @@ spec:
   ports:
     - { name: postgres, port: 5432, targetPort: postgres }
 ---
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: {{ $name }}
-  labels: {{- include "anvil.labels" $c | nindent 4 }}
-automountServiceAccountToken: false
+{{ include "anvil.serviceAccount" $c }}
 ---
 # For evaluation only: one pod, no standby, no backup.
 apiVersion: apps/v1
@@ -59,11 +54,10 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ $name }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -76,13 +70,14 @@ spec:
       containers:
         - name: postgres
           image: {{ $v.image }}
-          args: [-c, max_connections={{ mul 2 (int (include "anvil.databaseConnections" .)) }}]
+          args: [-c, max_connections={{ mul 2 (int .Values.postgresql.maxConnections) }}]
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
           env:
             - { name: PGDATA, value: /var/lib/postgresql/data/pgdata }
             - name: POSTGRES_PASSWORD
               valueFrom:
                 secretKeyRef: { name: {{ $name }}, key: password }
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: postgres, containerPort: 5432 }
           startupProbe:
@@ -100,11 +95,13 @@ spec:
             - { name: databases, mountPath: /docker-entrypoint-initdb.d }
             - { name: run, mountPath: /var/run/postgresql }
             - { name: run, mountPath: /tmp, subPath: tmp }
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: databases
           configMap: { name: {{ $name }} }
         - name: run
           emptyDir: { sizeLimit: 64Mi }
+        {{- include "anvil.extraVolumes" (list $c 8) }}
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,5 +1,5 @@
 {{- if eq .Values.sharedCache.mode "bundled" }}
-{{- $c := dict "root" . "component" "redis" }}
+{{- $c := dict "root" . "component" "redis" "values" .Values.sharedCache.bundled "foreign" true }}
 {{- $v := .Values.sharedCache.bundled }}
 {{- $name := include "anvil.name" $c }}
 {{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
@@ -37,11 +37,10 @@ spec:
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
   template:
-    metadata:
-      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ $name }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
       containers:
         - name: redis
@@ -53,10 +52,18 @@ spec:
             - name: REDIS_PASSWORD
               valueFrom:
                 secretKeyRef: { name: {{ $name }}, key: password }
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: redis, containerPort: 6379 }
           readinessProbe:
             tcpSocket: { port: redis }
             periodSeconds: 5
           resources: {{- toYaml $v.resources | nindent 12 }}
+          volumeMounts:
+            - { name: tmp, mountPath: /tmp }
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
+      volumes:
+        - name: tmp
+          emptyDir: { sizeLimit: 16Mi }
+        {{- include "anvil.extraVolumes" (list $c 8) }}
 {{- end }}

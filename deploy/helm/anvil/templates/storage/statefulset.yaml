@@ -1,5 +1,5 @@
 {{- if not .Values.compact.enabled }}
-{{- $c := dict "root" . "component" "storage" "service" "storage-node-service" "values" .Values.storage }}
+{{- $c := dict "root" . "component" "storage" "service" "storage-node-service" "values" .Values.storage "spread" true }}
 {{- $v := .Values.storage }}
 {{- $sets := list (dict "suffix" "" "zone" "" "replicas" $v.replicas) }}
 {{- if $v.zones }}
@@ -56,29 +56,12 @@ spec:
       anvil.dev/zone: {{ . }}
       {{- end }}
   template:
-    metadata:
-      labels:
-        {{- include "anvil.selector" $c | nindent 8 }}
-        {{- with $set.zone }}
-        anvil.dev/zone: {{ . }}
-        {{- end }}
+    metadata: {{- include "anvil.podMetadata" (set $c "zone" $set.zone) | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
-      automountServiceAccountToken: false
+      {{- include "anvil.podSettings" $c | nindent 6 }}
       terminationGracePeriodSeconds: 60
       securityContext: {{- include "anvil.podSecurity" $ | nindent 8 }}
-      {{- with $.Values.image.pullSecrets }}
-      imagePullSecrets: {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- include "anvil.spread" $c | nindent 6 }}
-        {{- with $set.zone }}
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-              - matchExpressions:
-                  - { key: topology.kubernetes.io/zone, operator: In, values: [{{ . }}] }
-        {{- end }}
-      {{- include "anvil.scheduling" $v | nindent 6 }}
       containers:
         - name: storage
           image: {{ include "anvil.image" $c }}
@@ -98,6 +81,7 @@ spec:
               value: $(POD_NAME).{{ include "anvil.name" $c }}:50071
             - name: ANVIL_STORAGE_DRIVES
               value: {{ range $i := until (int $v.drives.count) }}{{ if $i }},{{ end }}/drives/{{ add1 $i }}{{ end }}
+            {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: grpc, containerPort: 50071 }
             - { name: management, containerPort: 20072 }
@@ -111,10 +95,12 @@ spec:
             - { name: drive-{{ add1 $i }}, mountPath: /drives/{{ add1 $i }}, subPath: anvil }
             {{- end }}
             {{- with include "anvil.tlsMounts" $ | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" $ | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- include "anvil.extraVolumes" (list $c 8) }}
   volumeClaimTemplates:
     {{- range $i := until (int $v.drives.count) }}
     - metadata:

@@ -1,15 +1,19 @@
-{{- $c := dict "root" . "component" "test" }}
+{{- $c := dict "root" . "component" "test" "values" .Values.test "foreign" true }}
+{{- $pod := include "anvil.podMetadata" $c | fromYaml }}
 apiVersion: v1
 kind: Pod
 metadata:
   name: {{ include "anvil.name" $c }}
-  labels: {{- include "anvil.labels" $c | nindent 4 }}
+  labels: {{- merge (include "anvil.labels" $c | fromYaml) $pod.labels | toYaml | nindent 4 }}
   annotations:
+    {{- with $pod.annotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   restartPolicy: Never
-  automountServiceAccountToken: false
+  {{- include "anvil.podSettings" $c | nindent 2 }}
   securityContext: {{- include "anvil.podSecurity" . | nindent 4 }}
   containers:
     - name: put-and-get
@@ -25,6 +29,7 @@ spec:
         - name: AWS_SECRET_ACCESS_KEY
           valueFrom:
             secretKeyRef: { name: {{ include "anvil.secretName" . }}, key: admin-client-secret }
+        {{- include "anvil.extraEnv" (list $c 8) }}
       command: [sh, -ec]
       args:
         - |
@@ -44,6 +49,8 @@ spec:
         limits: { memory: 256Mi }
       volumeMounts:
         - { name: tmp, mountPath: /tmp }
+        {{- include "anvil.extraVolumeMounts" (list $c 8) }}
   volumes:
     - name: tmp
       emptyDir: { sizeLimit: 64Mi }
+    {{- include "anvil.extraVolumes" (list $c 4) }}

@@ -807,11 +807,34 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: console
+        team: platform
     spec:
       serviceAccountName: anvil-console
       automountServiceAccountToken: false
-      # Kubernetes would set ANVIL_CONSOLE_PORT to the URL of the Service anvil-console.
       enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: console
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: console
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -820,29 +843,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: console
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: console
-      
       containers:
         - name: console
           image: registry.example.com/anvil/console-service:1.2.3
@@ -886,8 +886,6 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: ANVIL_CONSOLE_S3_ENDPOINT
               value: https://anvil-admin:9000
             - name: ANVIL_CONSOLE_API_ENDPOINT
@@ -896,6 +894,10 @@ spec:
               value: "https://s3.example.com"
             - name: ANVIL_TRUSTED_PROXIES
               value: ""
+            - name: ANVIL_CONSOLE_CA
+              value: /etc/anvil/clients-tls/ca.crt
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: management, containerPort: 9001 }
           startupProbe:
@@ -921,11 +923,16 @@ spec:
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             - { name: services-tls, mountPath: /etc/anvil/services-tls, readOnly: true }
+            - { name: clients-tls, mountPath: /etc/anvil/clients-tls, readOnly: true }
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 64Mi }
         - name: services-tls
           secret: { secretName: anvil-cluster-tls, defaultMode: 0440 }
+        - name: clients-tls
+          secret:
+            secretName: s3-tls
+            items: [{ key: ca.crt, path: ca.crt }]
 ---
 # Source: anvil/templates/gateway/deployment.yaml
 apiVersion: apps/v1
@@ -953,9 +960,39 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: gateway
+        team: platform
     spec:
       serviceAccountName: anvil-gateway
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      nodeSelector:
+        role: front
+      tolerations:
+      - key: front
+        operator: Exists
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: gateway
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: gateway
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
@@ -965,34 +1002,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: gateway
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: gateway
-      
-      nodeSelector:
-        role: front
-      tolerations:
-        - key: front
-          operator: Exists
       containers:
         - name: gateway
           image: registry.example.com/anvil/gateway-service:1.2.3
@@ -1036,8 +1045,6 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: ANVIL_ZONE
               valueFrom:
                 fieldRef:
@@ -1045,7 +1052,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -1093,6 +1100,8 @@ spec:
                   name: anvil-given
                   key: decryption-keys
                   optional: true
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -1156,9 +1165,34 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: admin
+        team: platform
     spec:
       serviceAccountName: anvil-admin
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: admin
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: admin
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
@@ -1168,29 +1202,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: admin
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: admin
-      
       containers:
         - name: gateway
           image: registry.example.com/anvil/gateway-service:1.2.3
@@ -1234,8 +1245,6 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: ANVIL_ZONE
               valueFrom:
                 fieldRef:
@@ -1243,7 +1252,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -1293,6 +1302,8 @@ spec:
                   name: anvil-given
                   key: decryption-keys
                   optional: true
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -1353,9 +1364,34 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: gc-worker
+        team: platform
     spec:
       serviceAccountName: anvil-gc-worker
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: gc-worker
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: gc-worker
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -1365,29 +1401,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: gc-worker
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: gc-worker
-      
       containers:
         - name: gc-worker
           image: registry.example.com/anvil/gc-worker-service:1.2.3
@@ -1431,8 +1444,6 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: ANVIL_ZONE
               valueFrom:
                 fieldRef:
@@ -1440,9 +1451,11 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: ANVIL_WORKER_CONCURRENCY
               value: "16"
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: management, containerPort: 20092 }
           startupProbe:
@@ -1501,9 +1514,34 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: metadata
+        team: platform
     spec:
       serviceAccountName: anvil-metadata
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: metadata
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: metadata
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -1513,29 +1551,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: metadata
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: metadata
-      
       containers:
         - name: metadata
           image: registry.example.com/anvil/metadata-service:1.2.3
@@ -1579,8 +1594,6 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: GLOBAL_DATABASE_URL
               valueFrom:
                 secretKeyRef:
@@ -1596,7 +1609,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1620,6 +1633,8 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: admin-client-secret
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: grpc, containerPort: 50061 }
             - { name: management, containerPort: 20062 }
@@ -1679,9 +1694,14 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: redis
+        team: platform
     spec:
       serviceAccountName: anvil-redis
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -1715,6 +1735,11 @@ spec:
             requests:
               cpu: 50m
               memory: 64Mi
+          volumeMounts:
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: tmp
+          emptyDir: { sizeLimit: 16Mi }
 ---
 # Source: anvil/templates/every-service.yaml
 apiVersion: autoscaling/v2
@@ -1828,9 +1853,34 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: membership
+        team: platform
     spec:
       serviceAccountName: anvil-membership
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: membership
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: membership
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -1840,29 +1890,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: membership
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: membership
-      
       containers:
         - name: membership
           image: registry.example.com/anvil/membership-service:1.2.3
@@ -1906,8 +1933,6 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: ANVIL_ZONE
               valueFrom:
                 fieldRef:
@@ -1924,6 +1949,8 @@ spec:
               value: /dns4/anvil-membership-0.anvil-membership.s3.svc/udp/7443/quic-v1,/dns4/anvil-membership-1.anvil-membership.s3.svc/udp/7443/quic-v1,/dns4/anvil-membership-2.anvil-membership.s3.svc/udp/7443/quic-v1
             - name: ENABLE_MDNS
               value: "false"
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: grpc, containerPort: 50081 }
             - { name: management, containerPort: 20082 }
@@ -1993,9 +2020,32 @@ spec:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: storage
+        team: platform
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      imagePullSecrets:
+      - name: registry
+      priorityClassName: storage
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchLabels:
+                app.kubernetes.io/component: storage
+                app.kubernetes.io/instance: anvil
+                app.kubernetes.io/name: anvil
+            topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: storage
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -2005,27 +2055,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      imagePullSecrets:
-        - name: registry
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: storage
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
-                matchLabels:
-                  app.kubernetes.io/name: anvil
-                  app.kubernetes.io/instance: anvil
-                  app.kubernetes.io/component: storage
-      
       containers:
         - name: storage
           image: registry.example.com/anvil/storage-node-service:1.2.3
@@ -2069,18 +2098,18 @@ spec:
               value: /etc/anvil/services-tls/tls.key
             - name: ANVIL_CLUSTER_TLS_CA
               value: /etc/anvil/services-tls/ca.crt
-            - name: ANVIL_RECLAIM_DELAY
-              value: 24h
             - name: ANVIL_ZONE
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_GRPC_ADDR
               value: $(POD_NAME).anvil-storage:50071
             - name: ANVIL_STORAGE_DRIVES
               value: /drives/1,/drives/2,/drives/3,/drives/4
+            - name: ANVIL_RECLAIM_DELAY
+              value: 24h
           ports:
             - { name: grpc, containerPort: 50071 }
             - { name: management, containerPort: 20072 }
@@ -2186,10 +2215,19 @@ metadata:
 spec:
   ingressClassName: nginx
   tls:
-    - hosts: [s3.example.com]
+    - hosts: ["s3.example.com","*.s3.example.com"]
       secretName: s3-tls
   rules:
-    - host: s3.example.com
+    - host: "s3.example.com"
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: anvil-gateway
+                port: { name: s3 }
+    - host: "*.s3.example.com"
       http:
         paths:
           - path: /
@@ -2252,7 +2290,7 @@ metadata:
 spec:
   instances: 3
   postgresql:
-    parameters: { max_connections: "288" }
+    parameters: { max_connections: "300" }
     # With synchronous replication no acknowledged write is lost with the primary.
     synchronous: { method: any, number: 1 }
   bootstrap:
@@ -2266,6 +2304,15 @@ spec:
     requests:
       cpu: "1"
       memory: 2Gi
+  inheritedMetadata:
+    annotations: {}
+    labels:
+      team: platform
+  priorityClassName: storage
+  plugins:
+    - name: barman-cloud.cloudnative-pg.io
+      isWALArchiver: true
+      parameters: { barmanObjectName: archive }
 ---
 # Source: anvil/templates/postgres/cloudnativepg.yaml
 apiVersion: postgresql.cnpg.io/v1
@@ -2286,7 +2333,7 @@ metadata:
 spec:
   instances: 3
   postgresql:
-    parameters: { max_connections: "288" }
+    parameters: { max_connections: "300" }
     # With synchronous replication no acknowledged write is lost with the primary.
     synchronous: { method: any, number: 1 }
   bootstrap:
@@ -2300,6 +2347,15 @@ spec:
     requests:
       cpu: "1"
       memory: 2Gi
+  inheritedMetadata:
+    annotations: {}
+    labels:
+      team: platform
+  priorityClassName: storage
+  plugins:
+    - name: barman-cloud.cloudnative-pg.io
+      isWALArchiver: true
+      parameters: { barmanObjectName: archive }
 ---
 # Source: anvil/templates/network/gateway-api.yaml
 apiVersion: gateway.networking.k8s.io/v1
@@ -2635,6 +2691,48 @@ spec:
             summary: "The heap of {{ $labels.instance }} is {{ $value | humanizePercentage }} full"
             description: "The process may end with an OutOfMemoryError. Give it more memory or limit its requests."
             runbook: docs/operations/monitoring.md#anvilheapfull
+---
+# Source: anvil/templates/postgres/cloudnativepg.yaml
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  name: anvil-global
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: postgres
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  cluster: { name: anvil-global }
+  schedule: "0 47 1 * * *"
+  # The archived log is of no use before the first backup.
+  immediate: true
+  backupOwnerReference: cluster
+  method: plugin
+  pluginConfiguration: { name: barman-cloud.cloudnative-pg.io }
+---
+# Source: anvil/templates/postgres/cloudnativepg.yaml
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  name: anvil-regional
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: postgres
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  cluster: { name: anvil-regional }
+  schedule: "0 47 1 * * *"
+  # The archived log is of no use before the first backup.
+  immediate: true
+  backupOwnerReference: cluster
+  method: plugin
+  pluginConfiguration: { name: barman-cloud.cloudnative-pg.io }
 ---
 # Source: anvil/templates/monitoring/prometheus-operator.yaml
 apiVersion: monitoring.coreos.com/v1

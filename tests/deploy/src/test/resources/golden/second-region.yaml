@@ -566,6 +566,27 @@ spec:
     spec:
       serviceAccountName: anvil-gateway
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: gateway
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: gateway
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
@@ -575,27 +596,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: gateway
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: gateway
-      
       containers:
         - name: gateway
           image: registry.example.com/anvil/gateway-service:0.1.0
@@ -640,7 +640,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -735,6 +735,27 @@ spec:
     spec:
       serviceAccountName: anvil-gc-worker
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: gc-worker
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: gc-worker
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -744,27 +765,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: gc-worker
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: gc-worker
-      
       containers:
         - name: gc-worker
           image: registry.example.com/anvil/gc-worker-service:0.1.0
@@ -809,7 +809,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: ANVIL_WORKER_CONCURRENCY
               value: "16"
           ports:
@@ -871,6 +871,27 @@ spec:
     spec:
       serviceAccountName: anvil-metadata
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: metadata
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: metadata
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -880,27 +901,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: metadata
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: metadata
-      
       containers:
         - name: metadata
           image: registry.example.com/anvil/metadata-service:0.1.0
@@ -953,7 +953,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1037,6 +1037,27 @@ spec:
     spec:
       serviceAccountName: anvil-membership
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: membership
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: membership
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -1046,27 +1067,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: membership
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: membership
-      
       containers:
         - name: membership
           image: registry.example.com/anvil/membership-service:0.1.0
@@ -1189,6 +1189,27 @@ spec:
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: storage
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: storage
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -1198,27 +1219,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: storage
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: storage
-      
       containers:
         - name: storage
           image: registry.example.com/anvil/storage-node-service:0.1.0
@@ -1261,7 +1261,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_GRPC_ADDR
               value: $(POD_NAME).anvil-storage:50071
             - name: ANVIL_STORAGE_DRIVES
@@ -1326,7 +1326,7 @@ metadata:
 spec:
   instances: 3
   postgresql:
-    parameters: { max_connections: "144" }
+    parameters: { max_connections: "300" }
     # With synchronous replication no acknowledged write is lost with the primary.
     synchronous: { method: any, number: 1 }
   bootstrap:

@@ -547,6 +547,27 @@ spec:
     spec:
       serviceAccountName: anvil-gateway
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: gateway
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: gateway
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 75
       securityContext:
         runAsNonRoot: true
@@ -556,27 +577,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: gateway
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: gateway
-      
       containers:
         - name: gateway
           image: registry.example.com/anvil/gateway-service:0.1.0
@@ -621,7 +621,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -716,6 +716,27 @@ spec:
     spec:
       serviceAccountName: anvil-gc-worker
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: gc-worker
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: gc-worker
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -725,27 +746,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: gc-worker
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: gc-worker
-      
       containers:
         - name: gc-worker
           image: registry.example.com/anvil/gc-worker-service:0.1.0
@@ -790,7 +790,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: ANVIL_WORKER_CONCURRENCY
               value: "16"
           ports:
@@ -852,6 +852,27 @@ spec:
     spec:
       serviceAccountName: anvil-metadata
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: metadata
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: metadata
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -861,27 +882,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: metadata
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: metadata
-      
       containers:
         - name: metadata
           image: registry.example.com/anvil/metadata-service:0.1.0
@@ -934,7 +934,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1018,6 +1018,27 @@ spec:
     spec:
       serviceAccountName: anvil-membership
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: membership
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: membership
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -1027,27 +1048,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: membership
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: membership
-      
       containers:
         - name: membership
           image: registry.example.com/anvil/membership-service:0.1.0
@@ -1174,6 +1174,29 @@ spec:
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      nodeSelector:
+        topology.kubernetes.io/zone: eu-west-1a
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: storage
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: storage
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -1183,32 +1206,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: storage
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: storage
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-              - matchExpressions:
-                  - { key: topology.kubernetes.io/zone, operator: In, values: [eu-west-1a] }
-      
       containers:
         - name: storage
           image: registry.example.com/anvil/storage-node-service:0.1.0
@@ -1249,7 +1246,7 @@ spec:
             - name: ANVIL_ZONE
               value: eu-west-1a
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_GRPC_ADDR
               value: $(POD_NAME).anvil-storage:50071
             - name: ANVIL_STORAGE_DRIVES
@@ -1341,6 +1338,29 @@ spec:
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      nodeSelector:
+        topology.kubernetes.io/zone: eu-west-1b
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: storage
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: storage
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -1350,32 +1370,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: storage
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: storage
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-              - matchExpressions:
-                  - { key: topology.kubernetes.io/zone, operator: In, values: [eu-west-1b] }
-      
       containers:
         - name: storage
           image: registry.example.com/anvil/storage-node-service:0.1.0
@@ -1416,7 +1410,7 @@ spec:
             - name: ANVIL_ZONE
               value: eu-west-1b
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_GRPC_ADDR
               value: $(POD_NAME).anvil-storage:50071
             - name: ANVIL_STORAGE_DRIVES
@@ -1508,6 +1502,29 @@ spec:
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
+      enableServiceLinks: false
+      nodeSelector:
+        topology.kubernetes.io/zone: eu-west-1c
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: storage
+                  app.kubernetes.io/instance: anvil
+                  app.kubernetes.io/name: anvil
+              topologyKey: kubernetes.io/hostname
+            weight: 100
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: storage
+            app.kubernetes.io/instance: anvil
+            app.kubernetes.io/name: anvil
+        maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+        whenUnsatisfiable: ScheduleAnyway
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -1517,32 +1534,6 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app.kubernetes.io/name: anvil
-              app.kubernetes.io/instance: anvil
-              app.kubernetes.io/component: storage
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: anvil
-                    app.kubernetes.io/instance: anvil
-                    app.kubernetes.io/component: storage
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-              - matchExpressions:
-                  - { key: topology.kubernetes.io/zone, operator: In, values: [eu-west-1c] }
-      
       containers:
         - name: storage
           image: registry.example.com/anvil/storage-node-service:0.1.0
@@ -1583,7 +1574,7 @@ spec:
             - name: ANVIL_ZONE
               value: eu-west-1c
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership-1.anvil-membership:50081,anvil-membership-2.anvil-membership:50081
+              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
             - name: PUBLIC_GRPC_ADDR
               value: $(POD_NAME).anvil-storage:50071
             - name: ANVIL_STORAGE_DRIVES

@@ -1,12 +1,13 @@
 # All features enabled, except the dashboards, which are long.
 region: eu-west-1
 image: { registry: registry.example.com, tag: 1.2.3, pullSecrets: [{ name: registry }] }
+pods: { priorityClassName: storage, podLabels: { team: platform } }
 secrets: { existing: anvil-given }
 tls: { clients: s3-tls, services: anvil-cluster-tls }
 extraEnv: [{ name: ANVIL_RECLAIM_DELAY, value: 24h }]
 postgresql:
   mode: cloudnativepg
-  cloudnativepg: { instances: 3, storage: { size: 100Gi, className: fast } }
+  cloudnativepg: { instances: 3, storage: { size: 100Gi, className: fast }, backup: { objectStore: archive } }
 gateway:
   s3Domain: s3.example.com
   service: { type: LoadBalancer, annotations: { example.com/balancer: internal } }

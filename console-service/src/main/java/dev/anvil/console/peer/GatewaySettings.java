@@ -1,16 +1,19 @@
 package dev.anvil.console.peer;
 
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.net.URI;
+import javax.net.ssl.TrustManager;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * The addresses of the gateways. Set as ANVIL_CONSOLE_S3_ENDPOINT, ANVIL_CONSOLE_API_ENDPOINT,
- * ANVIL_PUBLIC_URL, ANVIL_CONSOLE_GRAFANA and REGION.
+ * ANVIL_PUBLIC_URL, ANVIL_CONSOLE_GRAFANA, REGION and ANVIL_CONSOLE_CA.
  *
  * @param publicS3Endpoint the address of S3 in shared links and commands; the S3 endpoint if empty
  * @param grafana the address of a Grafana that shows the gateways' metrics; empty if there is none
+ * @param ca a PEM file with further authorities for the gateways' certificates, or empty
  */
 @ConfigurationProperties("anvil.console")
 public record GatewaySettings(
@@ -18,7 +21,8 @@ public record GatewaySettings(
         @DefaultValue("http://127.0.0.1:50051") String apiEndpoint,
         @DefaultValue("") String publicS3Endpoint,
         @DefaultValue("") String grafana,
-        @DefaultValue("us-east-1") String region) {
+        @DefaultValue("us-east-1") String region,
+        @DefaultValue("") String ca) {
     public GatewaySettings {
         publicS3Endpoint = publicS3Endpoint.isEmpty() ? s3Endpoint : publicS3Endpoint;
         requireUrl("ANVIL_CONSOLE_S3_ENDPOINT", s3Endpoint);
@@ -27,6 +31,10 @@ public record GatewaySettings(
         if (!grafana.isEmpty()) {
             requireUrl("ANVIL_CONSOLE_GRAFANA", grafana);
         }
+    }
+
+    TrustManager[] trustManagers() {
+        return new TrustedAuthorities("ANVIL_CONSOLE_CA", ca).trustManagers();
     }
 
     URI api() {

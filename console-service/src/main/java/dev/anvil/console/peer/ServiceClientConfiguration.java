@@ -3,6 +3,9 @@ package dev.anvil.console.peer;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.model.ConsoleUserAgent;
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.TlsChannelCredentials;
 import java.net.URI;
 import java.time.Duration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -28,17 +31,26 @@ class ServiceClientConfiguration {
 
     @Bean
     GatewayClient adminClient(GatewaySettings settings, ConsoleMemoryLimits memory) {
+        return new GatewayClient(connect(settings), memory.sessions(), memory.roles());
+    }
+
+    static GatewayConnection connect(GatewaySettings settings) {
         URI api = settings.api();
         boolean tls = "https".equals(api.getScheme());
         int port = api.getPort() >= 0 ? api.getPort() : tls ? 443 : 80;
-        return new GatewayClient(
-                GatewayConnection.ofConsole(api.getHost(), port, tls), memory.sessions(), memory.roles());
+        ChannelCredentials transport = tls
+                ? TlsChannelCredentials.newBuilder()
+                        .trustManager(settings.trustManagers())
+                        .build()
+                : InsecureChannelCredentials.create();
+        return GatewayConnection.ofConsole(api.getHost(), port, transport);
     }
 
     /** The connections to the S3 port, which is also that of IAM. */
     @Bean(destroyMethod = "close")
-    SdkHttpClient httpClient() {
+    SdkHttpClient httpClient(GatewaySettings settings) {
         return Apache5HttpClient.builder()
+                .tlsTrustManagersProvider(settings::trustManagers)
                 .maxConnections(MAX_CONNECTIONS)
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(SOCKET_TIMEOUT)

@@ -46,9 +46,8 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     /** Returns a connection of the console, to which {@link #withCredentials} adds the credentials of each person. */
-    public static GatewayConnection ofConsole(String host, int port, boolean tls) {
-        return new GatewayConnection(
-                new GatewayChannel(host, port, transport(tls), ConsoleUserAgent.PREFIX), "", "", "");
+    public static GatewayConnection ofConsole(String host, int port, ChannelCredentials transport) {
+        return new GatewayConnection(new GatewayChannel(host, port, transport, ConsoleUserAgent.PREFIX), "", "", "");
     }
 
     private static ChannelCredentials transport(boolean tls) {

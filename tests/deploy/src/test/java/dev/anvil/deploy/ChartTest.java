@@ -54,7 +54,8 @@ class ChartTest {
     /**
      * Resources of operators, for which there are no types in the Kubernetes model. Only the golden files verify them.
      */
-    private static final Set<String> OF_OPERATORS = Set.of("Cluster", "ServiceMonitor", "PrometheusRule");
+    private static final Set<String> OF_OPERATORS =
+            Set.of("Cluster", "ScheduledBackup", "ServiceMonitor", "PrometheusRule");
 
     private static final String COMPONENT = "app.kubernetes.io/component";
 
@@ -373,7 +374,7 @@ class ChartTest {
                 "compact.enabled=true"
             })
     void neitherHelmNorArgoDeletesData(String layout) {
-        List<HasMetadata> objects = Chart.objects(Chart.renderWith(layout, GLOBAL_URL, REGIONAL_URL));
+        List<HasMetadata> objects = Chart.objects(renderLayout(layout));
         Stream<HasMetadata> claims = objects.stream()
                 .filter(object -> !object.getMetadata().getName().equals("anvil-membership"))
                 .flatMap(object -> object instanceof StatefulSet set
@@ -402,8 +403,7 @@ class ChartTest {
         cluster.has("s3", named(installed, ConfigMap.class, "anvil-catalogue"));
 
         assertThat(Chart.renderWith(before)).isNotEmpty();
-        assertThatThrownBy(() -> Chart.renderWith(after, GLOBAL_URL, REGIONAL_URL))
-                .hasMessageContaining(advice);
+        assertThatThrownBy(() -> renderLayout(after)).hasMessageContaining(advice);
     }
 
     @Test
@@ -541,7 +541,16 @@ class ChartTest {
                 YAML.readTree(DeployFolder.chart().resolve("values.schema.json").toFile());
         Set<String> undocumented = new TreeSet<>();
         findUndocumented("", values, schema, undocumented);
+        schema.path("definitions")
+                .properties()
+                .forEach(shared -> findUndocumented(shared.getKey(), YAML.nullNode(), shared.getValue(), undocumented));
         assertThat(undocumented).isEmpty();
+    }
+
+    private static String renderLayout(String layout) {
+        return layout.endsWith("external")
+                ? Chart.renderWith(layout, GLOBAL_URL, REGIONAL_URL)
+                : Chart.renderWith(layout);
     }
 
     private static int gateways(String setting) {
@@ -578,7 +587,7 @@ class ChartTest {
     }
 
     private static void findUndocumented(String path, JsonNode value, JsonNode schema, Set<String> undocumented) {
-        if (schema.path("description").asText().length() < 10) {
+        if (!schema.has("$ref") && schema.path("description").asText().length() < 10) {
             undocumented.add(path);
         }
         if (value.isObject() && schema.has("properties")) {

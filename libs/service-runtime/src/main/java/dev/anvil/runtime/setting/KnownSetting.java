@@ -174,6 +174,8 @@ public enum KnownSetting {
     ANVIL_CONSOLE_PORT(CONSOLE, "C", LOCAL, "`9001`", "The port of the console"),
     ANVIL_CONSOLE_S3_ENDPOINT(CONSOLE, "C", LOCAL, "`http://127.0.0.1:9000`", "The URL of the gateways' S3 port"),
     ANVIL_CONSOLE_API_ENDPOINT(CONSOLE, "C", LOCAL, "`http://127.0.0.1:50051`", "The URL of the gateways' gRPC API"),
+    ANVIL_CONSOLE_CA(CONSOLE, "C", LOCAL, "", """
+            A PEM file with authorities to trust for the gateways' certificates, in addition to those of Java"""),
     ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT(CONSOLE, "C U", SHARED, "", "Like `ANVIL_PUBLIC_URL`, but for the console only"),
     ANVIL_CONSOLE_GRAFANA(CONSOLE, "C U", SHARED, "", """
             The URL of a Grafana with the [dashboards](monitoring.md). The overview then links to it"""),

@@ -1,0 +1,63 @@
+{{- /* Refuses values that contradict each other, or that would have no effect. */}}
+{{- $v := .Values }}
+{{- $pg := $v.postgresql }}
+
+{{- /* For each value or section that is not used, the reason. */}}
+{{- $unused := dict }}
+{{- if $v.compact.enabled }}
+{{- $reason := "with compact.enabled, whose pods are configured in `compact`" }}
+{{- range list "adminGateway" "backup" "gcWorker" "membership" "metadata" "postgresql.mode" "postgresql.maxConnections" "postgresql.bundled.storage" "postgresql.bundled.resources" "postgresql.cloudnativepg" "postgresql.external" "sharedCache" "storage" "tls.clients" "tls.services" }}
+{{- $_ := set $unused . $reason }}
+{{- end }}
+{{- range $key := keys (omit $v.gateway "s3Domain" "maxRequests" "userRequestsPerSecond" "trustedProxies" "sigV2" "adminApi" "shutdownDelay" "service") }}
+{{- $_ := set $unused (printf "gateway.%s" $key) $reason }}
+{{- end }}
+{{- range $key := keys (omit $v.console "enabled" "publicS3Endpoint") }}
+{{- $_ := set $unused (printf "console.%s" $key) $reason }}
+{{- end }}
+{{- else }}
+{{- $_ := set $unused "compact" "without compact.enabled=true" }}
+{{- if $v.storage.zones }}
+{{- $_ := set $unused "storage.replicas" "with storage.zones, each of which has its own replicas" }}
+{{- end }}
+{{- range $name := list "gateway" "metadata" "gcWorker" }}
+{{- if (get $v $name).autoscaling.enabled }}
+{{- $_ := set $unused (printf "%s.replicas" $name) (printf "with %s.autoscaling, which has min and max" $name) }}
+{{- end }}
+{{- end }}
+{{- if not $v.backup.to }}
+{{- $_ := set $unused "backup" "without backup.to, so there would be no backups" }}
+{{- end }}
+{{- if eq $pg.mode "bundled" }}
+{{- $_ := set $unused "postgresql.cloudnativepg" "without postgresql.mode=cloudnativepg" }}
+{{- $_ := set $unused "postgresql.external" "without postgresql.mode=external" }}
+{{- else if eq $pg.mode "external" }}
+{{- $_ := set $unused "postgresql.maxConnections" "with postgresql.mode=external" }}
+{{- else if not $pg.cloudnativepg.backup.objectStore }}
+{{- $_ := set $unused "postgresql.cloudnativepg.backup" "without an objectStore, so there would be no backups" }}
+{{- end }}
+{{- if ne $v.sharedCache.mode "external" }}
+{{- $_ := set $unused "sharedCache.external" "without sharedCache.mode=external" }}
+{{- end }}
+{{- end }}
+
+{{- /* Templates cannot read values.yaml, so defaults.yaml is a link to it. */}}
+{{- $defaults := .Files.Get "defaults.yaml" | fromYaml }}
+{{- range $path, $reason := $unused }}
+{{- $value := $v }}
+{{- $default := $defaults }}
+{{- range splitList "." $path }}
+{{- $value = get $value . }}
+{{- $default = get $default . }}
+{{- end }}
+{{- include "anvil.requireDefault" (dict "path" $path "value" $value "default" $default "reason" $reason) }}
+{{- end }}
+
+{{- if and (ne $pg.mode "external") (not $v.compact.enabled) }}
+{{- /* Two more pods can exist during an update, and each has two connections beside its pool. */}}
+{{- $pods := int (ternary $v.metadata.autoscaling.max $v.metadata.replicas $v.metadata.autoscaling.enabled) }}
+{{- $needed := mul (add $pods 2) (add (int $v.metadata.poolSize) 2) }}
+{{- if gt $needed (int $pg.maxConnections) }}
+{{- fail (printf "%d metadata pods need up to %d connections to each database: raise postgresql.maxConnections, which restarts PostgreSQL, or lower metadata.poolSize" $pods $needed) }}
+{{- end }}
+{{- end }}
