@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Can run while clients are served. Without --contents, it reads no shards and changes nothing.",
-            "The exit code is 3 if a blob is lost or uncertain, or if a drive did not answer."
+            "The exit code is 3 if a blob is lost or uncertain, or if a drive has failed or did not answer."
         })
 final class VerifyCatalogueCommand implements Callable<Integer> {
     @Mixin
@@ -139,7 +139,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
         text.append(drives.render());
         verification
                 .silent()
-                .forEach(drive -> text.append("%nno answer from drive %s: %s"
+                .forEach(drive -> text.append("%ncannot rely on drive %s: %s"
                         .formatted(
                                 HumanReadableText.escaped(names.getOrDefault(drive.driveId(), drive.driveId())),
                                 drive.problem())));

@@ -60,6 +60,10 @@ public final class CatalogueVerifier {
             for (NodeInfo.Drive drive : node.drives()) {
                 if (!drive.isGone()) {
                     verifyDrive(drive.driveId(), node.nodeId());
+                    if (drive.state() == NodeInfo.State.DOWN) {
+                        // The index of a failed drive may still list all its shards.
+                        silent.putIfAbsent(drive.driveId(), "it has failed: " + drive.problem());
+                    }
                 }
             }
         }

@@ -98,6 +98,19 @@ class MissingDriveCommandsIT {
         }
     }
 
+    /** The node still has the files of the drive open, and so can list its shards. */
+    @Test
+    void verifyNamesADriveThatHasFailedWhileItWasOpen() {
+        try (Instance up = up("6")) {
+            put(up, 1);
+            shell("rm -r data/drives/drive-1");
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(
+                            () -> assertThat(admin(up, 3, "verify")).contains("cannot rely on drive", "it has failed"));
+        }
+    }
+
     private Instance up(String drives) {
         return Instance.up(
                 folder.resolve("data"), Map.of("ANVIL_DRIVE_ABSENCE", "1s"), "--drives", drives, "--console", "off");
