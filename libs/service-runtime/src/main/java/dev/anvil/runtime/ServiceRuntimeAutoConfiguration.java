@@ -43,6 +43,7 @@ import org.springframework.boot.grpc.server.autoconfigure.GrpcServerExecutorProv
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.GlobalServerInterceptor;
@@ -191,7 +192,9 @@ public class ServiceRuntimeAutoConfiguration {
         return () -> grpcCallExecutor;
     }
 
+    /** Comes first, so that a service can narrow the limits. */
     @Bean
+    @Order(Ordered.HIGHEST_PRECEDENCE)
     ServerBuilderCustomizer<NettyServerBuilder> grpcServerLimits() {
         return ServiceRuntimeAutoConfiguration::applyLimits;
     }

@@ -32,6 +32,8 @@ import dev.anvil.storage.v1.ReadShardRequest;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.ShardUnit;
+import dev.anvil.storage.v1.SmallRead;
+import dev.anvil.storage.v1.SmallReadAnswer;
 import dev.anvil.storage.v1.SummarizeShardsRequest;
 import dev.anvil.storage.v1.SummarizeShardsResponse;
 import dev.anvil.storage.v1.VerifyUnitsRequest;
@@ -63,6 +65,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private final DriveChanges changes;
     private final WriteStreams writes;
     private final SmallReadStreams smallReads;
+    private final UnsentUnits unsent;
     private final DirectBufferPool buffers;
 
     ShardService(
@@ -70,24 +73,24 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             DriveChanges changes,
             WriteStreams writes,
             SmallReadStreams smallReads,
+            UnsentUnits unsent,
             DirectBufferPool buffers) {
         this.drives = drives;
         this.changes = changes;
         this.writes = writes;
         this.smallReads = smallReads;
+        this.unsent = unsent;
         this.buffers = buffers;
     }
 
-    /** Small reads have a handler of their own, because a generated one cannot send its headers before an answer. */
     @Override
     public ServerServiceDefinition bindService() {
-        ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(
-                        ShardServiceGrpc.getServiceDescriptor())
-                .addMethod(ShardServiceGrpc.getReadSmallUnitsMethod(), smallReads);
-        ShardServiceGrpc.bindService(this).getMethods().stream()
-                .filter(method -> !method.getMethodDescriptor().equals(ShardServiceGrpc.getReadSmallUnitsMethod()))
-                .forEach(service::addMethod);
-        return ServerInterceptors.intercept(service.build(), new UrgencyHeader(), writes);
+        return ServerInterceptors.intercept(ShardServiceGrpc.bindService(this), new UrgencyHeader(), writes);
+    }
+
+    @Override
+    public StreamObserver<SmallRead> readSmallUnits(StreamObserver<SmallReadAnswer> out) {
+        return smallReads.open((ServerCallStreamObserver<SmallReadAnswer>) out);
     }
 
     @Override
@@ -100,8 +103,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
         handle(out, () -> {
             UnitCursor units = new UnitCursor(drives, request, UrgencyHeader.current(), buffers);
             ServerCallStreamObserver<ShardUnit> call = (ServerCallStreamObserver<ShardUnit>) out;
-            call.setOnCancelHandler(() -> {});
-            call.setOnReadyHandler(new ReadStream(units, call));
+            new ReadStream(units, call, unsent.permits(UrgencyHeader.current())).start();
         });
     }
 

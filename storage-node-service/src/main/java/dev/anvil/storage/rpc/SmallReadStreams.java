@@ -7,13 +7,12 @@ import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.SmallRead;
 import dev.anvil.storage.v1.SmallReadAnswer;
 import dev.anvil.storage.v1.SmallReadLimit;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
@@ -22,28 +21,32 @@ import org.springframework.stereotype.Component;
 
 /**
  * Serves {@code ReadSmallUnits}. Each read has a thread of its own, so that a slow one does not delay the others. A
- * stream takes a further read only for each answer that its client could take, which bounds its threads and memory.
+ * stream takes a further read only for each answer that its client could take. A read is declined if the
+ * {@link UnsentUnits} of the node have no permit for it.
  */
 @Component
-final class SmallReadStreams
-        implements ServerCallHandler<SmallRead, SmallReadAnswer>, ApplicationListener<GrpcServerShutdownEvent> {
+final class SmallReadStreams implements ApplicationListener<GrpcServerShutdownEvent> {
     private static final Logger LOG = LoggerFactory.getLogger(SmallReadStreams.class);
 
     private final LocalDrives drives;
     private final DirectBufferPool buffers;
+    private final Semaphore unsentUnits;
     private final Set<Stream> open = ConcurrentHashMap.newKeySet();
     private volatile boolean stopping;
 
-    SmallReadStreams(LocalDrives drives, DirectBufferPool buffers) {
+    SmallReadStreams(LocalDrives drives, DirectBufferPool buffers, UnsentUnits unsent) {
+        this.unsentUnits = unsent.permits(Urgency.CLIENT);
         this.drives = drives;
         this.buffers = buffers;
     }
 
-    @Override
-    public ServerCall.Listener<SmallRead> startCall(ServerCall<SmallRead, SmallReadAnswer> call, Metadata headers) {
+    StreamObserver<SmallRead> open(ServerCallStreamObserver<SmallReadAnswer> call) {
         Stream stream = new Stream(call);
-        // The client uses the stream when it has these headers.
-        call.sendHeaders(new Metadata());
+        call.disableAutoRequest();
+        call.setOnReadyHandler(stream::onReady);
+        call.setOnCancelHandler(stream::onClosed);
+        call.setOnCloseHandler(stream::onClosed);
+        call.onNext(SmallReadAnswer.getDefaultInstance());
         call.request(SmallReadLimit.SMALL_READ_LIMIT_UNANSWERED_VALUE);
         open.add(stream);
         if (stopping) {
@@ -70,58 +73,82 @@ final class SmallReadStreams
         }
     }
 
-    private final class Stream extends ServerCall.Listener<SmallRead> {
-        private final ServerCall<SmallRead, SmallReadAnswer> call;
+    private final class Stream implements StreamObserver<SmallRead> {
+        private final ServerCallStreamObserver<SmallReadAnswer> call;
 
-        /** The answers for which no further read has been requested yet. Guarded by this, like the next field. */
+        /** The answers for which no further read has been requested yet. Guarded by this, like the next fields. */
         private int answered;
+
+        /** The permits of the units among those answers. */
+        private int permits;
 
         private boolean ended;
 
-        Stream(ServerCall<SmallRead, SmallReadAnswer> call) {
+        Stream(ServerCallStreamObserver<SmallReadAnswer> call) {
             this.call = call;
         }
 
         @Override
-        public void onMessage(SmallRead request) {
+        public void onNext(SmallRead request) {
+            SmallReadAnswer.Builder answer = SmallReadAnswer.newBuilder().setId(request.getId());
+            if (!unsentUnits.tryAcquire()) {
+                send(answer.build(), 0);
+                return;
+            }
             Thread.ofVirtual().name("small-read").start(() -> {
-                SmallReadAnswer.Builder answer = SmallReadAnswer.newBuilder().setId(request.getId());
-                read(request).ifPresent(answer::setUnit);
-                send(answer.build());
+                try {
+                    read(request).ifPresent(answer::setUnit);
+                } finally {
+                    send(answer.build(), 1);
+                }
             });
         }
 
-        private synchronized void send(SmallReadAnswer answer) {
-            if (!ended) {
-                call.sendMessage(answer);
+        private synchronized void send(SmallReadAnswer answer, int acquired) {
+            if (ended) {
+                unsentUnits.release(acquired);
+            } else {
+                call.onNext(answer);
                 answered++;
+                permits += acquired;
                 onReady();
             }
         }
 
-        @Override
-        public synchronized void onReady() {
+        synchronized void onReady() {
             if (answered > 0 && !ended && call.isReady()) {
                 call.request(answered);
                 answered = 0;
+                releasePermits();
             }
         }
 
-        @Override
-        public void onHalfClose() {
-            end();
+        private void releasePermits() {
+            unsentUnits.release(permits);
+            permits = 0;
         }
 
         @Override
-        public synchronized void onCancel() {
+        public void onCompleted() {
+            end();
+        }
+
+        /** Called when the call is cancelled, or when its last answers have left. */
+        synchronized void onClosed() {
             ended = true;
             open.remove(this);
+            releasePermits();
+        }
+
+        @Override
+        public void onError(Throwable cancelled) {
+            onClosed();
         }
 
         synchronized void end() {
             if (!ended) {
-                onCancel();
-                call.close(Status.OK, new Metadata());
+                ended = true;
+                call.onCompleted();
             }
         }
     }

@@ -5,13 +5,19 @@ import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.v1.Failed;
 import dev.anvil.storage.v1.Sealed;
 import dev.anvil.storage.v1.WriteAnswer;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** Sends the messages of a response stream one at a time, from any thread. */
 final class WriteResponseSender {
+    /** Writers wait for their answers, so only one that does not read at all can have so many. */
+    private static final int MAX_UNREAD = 10_000;
+
     private final StreamObserver<WriteAnswer> out;
+    private int unread;
     private int pending;
     private boolean completing;
     private boolean closed;
@@ -76,7 +82,12 @@ final class WriteResponseSender {
     }
 
     private synchronized void send(WriteAnswer answer) {
-        if (!closed) {
+        unread = out instanceof ServerCallStreamObserver<?> call && !call.isReady() ? unread + 1 : 0;
+        if (unread > MAX_UNREAD) {
+            fail(Status.RESOURCE_EXHAUSTED
+                    .withDescription("the client does not read its answers")
+                    .asException());
+        } else if (!closed) {
             out.onNext(answer);
         }
     }

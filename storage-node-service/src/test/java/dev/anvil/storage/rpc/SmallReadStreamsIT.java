@@ -1,10 +1,13 @@
 package dev.anvil.storage.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.Urgency;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.ReadShardRequest;
 import dev.anvil.storage.v1.ShardServiceGrpc;
@@ -12,14 +15,17 @@ import dev.anvil.storage.v1.SmallRead;
 import dev.anvil.storage.v1.SmallReadAnswer;
 import dev.anvil.storage.v1.SmallReadLimit;
 import dev.anvil.testkit.Seed;
+import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -47,11 +53,12 @@ class SmallReadStreamsIT {
     private BlockingClientCall<SmallRead, SmallReadAnswer> stream;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
+    void start(@TempDir Path folder) throws Exception {
         Seed.random().nextBytes(content);
         node = RunningNode.start(folder, 1);
         drive = node.drives().getFirst().getDriveId();
         stream = ShardServiceGrpc.newBlockingV2Stub(node.channel()).readSmallUnits();
+        assertThat(stream.read()).isEqualTo(SmallReadAnswer.getDefaultInstance());
     }
 
     @AfterEach
@@ -95,6 +102,52 @@ class SmallReadStreamsIT {
             assertThat(answer.getUnit().getData())
                     .isEqualTo(ByteString.copyFrom(content, 0, LARGEST - (int) (answer.getId() % 4)));
         }
+    }
+
+    @Test
+    void readsAreDeclinedWhileTheNodeHasTooManyUnsentUnits() throws Exception {
+        SmallRead read = read(1, write(1));
+        Semaphore permits = node.bean(UnsentUnits.class).permits(Urgency.CLIENT);
+        int all = permits.drainPermits();
+        stream.write(read);
+        assertThat(stream.read().hasUnit()).isFalse();
+        permits.release(all);
+        stream.write(read);
+        assertThat(stream.read().hasUnit()).isTrue();
+        await().until(() -> permits.availablePermits() == all);
+    }
+
+    /** A call of its own has the same permits. Its shard is larger than the window of HTTP/2. */
+    @Test
+    void unreadCallKeepsAPermitUntilItIsCancelled() throws Exception {
+        ShardId shard = ShardId.create(Instant.now());
+        WriteClient writer = new WriteClient(node.channel(), drive);
+        int units = 128;
+        for (int i = 0; i < units; i++) {
+            writer.append(shard, i, content);
+        }
+        assertThat(writer.seal(shard, units, (long) units * content.length)
+                        .get()
+                        .hasSealed())
+                .isTrue();
+        Semaphore permits = node.bean(UnsentUnits.class).permits(Urgency.CLIENT);
+        int all = permits.availablePermits();
+        ReadShardRequest whole =
+                read(1, shard).getRead().toBuilder().setStripes(0).build();
+
+        var unread = ShardServiceGrpc.newBlockingV2Stub(node.channel()).readShard(whole);
+        await().during(Duration.ofMillis(500)).until(() -> permits.availablePermits() == all - 1);
+        assertThat(node.blocking().readShard(whole)).toIterable().hasSize(units);
+        unread.cancel("the reader has gone", null);
+        await().until(() -> permits.availablePermits() == all);
+    }
+
+    @Test
+    void messageThatIsLargerThanAnyUnitIsRefusedBeforeItIsParsed() throws Exception {
+        SmallRead.Builder huge = SmallRead.newBuilder();
+        huge.getReadBuilder().setShardId(ByteString.copyFrom(new byte[2 << 20]));
+        stream.write(huge.build());
+        assertThatThrownBy(stream::read).isInstanceOf(StatusException.class);
     }
 
     @Test

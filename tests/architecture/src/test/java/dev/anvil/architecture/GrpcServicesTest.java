@@ -19,8 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GrpcServicesTest {
     private static final Map<String, List<String>> NOT_OVERRIDDEN = Map.of(
-            // These methods are bound with marshallers that do not copy the data, and therefore have other types.
-            "ShardService", List.of("writeShards", "readShard"),
             // Gateways build this response from the pages of HistoryCatalogueService.
             "BucketHistoryService", List.of("find"));
 

@@ -25,7 +25,6 @@ import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.ShardUnit;
 import dev.anvil.storage.v1.SmallReadLimit;
 import dev.anvil.storage.v1.WriteFrame;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
@@ -239,7 +238,7 @@ final class DriveConnection {
 
     private ShardRead readByGrpc(ShardUnitRange range, Optional<CatalogueStamp> stamp, ShardRead.Listener listener) {
         GrpcShardRead read = new GrpcShardRead(drive, range, stamp, listener, buffers, circuitBreaker);
-        read.start(calls.newCall(ShardServiceGrpc.getReadShardMethod(), CallOptions.DEFAULT));
+        read.start(calls.newCall(ShardServiceGrpc.getReadShardMethod(), GrpcShardRead.OPTIONS));
         return read;
     }
 

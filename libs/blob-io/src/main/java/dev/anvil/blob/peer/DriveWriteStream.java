@@ -60,7 +60,10 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     /** A local drive that is busy for longer may hang. Writers then wait, and choose another one after a timeout. */
     private static final long LOCAL_QUEUE_NANOS = Duration.ofMillis(100).toNanos();
 
-    static final CallOptions OPTIONS = CallOptions.DEFAULT.withOnReadyThreshold(BUFFERED_BYTES);
+    private static final int MAX_ANSWER_BYTES = 64 << 10;
+
+    static final CallOptions OPTIONS =
+            CallOptions.DEFAULT.withOnReadyThreshold(BUFFERED_BYTES).withMaxInboundMessageSize(MAX_ANSWER_BYTES);
 
     private final DriveId drive;
     private final Optional<CatalogueStamp> catalogue;

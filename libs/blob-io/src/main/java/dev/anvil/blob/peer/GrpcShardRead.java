@@ -6,11 +6,13 @@ import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.ReadShardRequest;
 import dev.anvil.storage.v1.ShardUnit;
+import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A call that streams units as they are requested. */
 final class GrpcShardRead extends ClientCall.Listener<ShardUnit> implements ShardRead {
+    /** A parsed message can need many times its size, so none may be much larger than a unit. */
+    static final CallOptions OPTIONS = CallOptions.DEFAULT.withMaxInboundMessageSize(BlobLayout.MAX_UNIT_BYTES + 1024);
+
     private final DriveId drive;
     private final ShardUnitRange range;
     private final Optional<CatalogueStamp> catalogue;

@@ -28,12 +28,18 @@ import org.jspecify.annotations.Nullable;
  * than such a read.
  *
  * <p>The stream is only a shortcut, and never decides that a read has failed. No read waits for it: while it is closed
- * or full, {@link #tryRead} declines. If the node declines a read, or the stream ends, the read is repeated as an
- * ordinary call. That call then reports the failure, and tells the circuit breaker about the node.
+ * or full, {@link #tryRead} declines. If the node declines a read, or the stream ends or is silent, the read is
+ * repeated as an ordinary call. That call then reports the failure, and tells the circuit breaker about the node.
  */
 final class SmallReads {
     /** A node that lacks the method, or is stopping, is not asked more often. */
     private static final long REOPEN_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** A stream that owes answers for this long is given up at the next read. */
+    private static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
+
+    private static final CallOptions OPTIONS =
+            CallOptions.DEFAULT.withMaxInboundMessageSize(SmallReadLimit.SMALL_READ_LIMIT_BYTES_VALUE + 1024);
 
     private final Channel channel;
     private final LongSupplier nanoClock;
@@ -64,6 +70,9 @@ final class SmallReads {
             if (used == null) {
                 return Optional.empty();
             }
+            if (used.unanswered.isEmpty()) {
+                used.progressNanos = nanoClock.getAsLong();
+            }
             used.unanswered.put(id, read);
             used.call.sendMessage(
                     SmallRead.newBuilder().setId(id).setRead(request).build());
@@ -75,6 +84,10 @@ final class SmallReads {
     }
 
     private @Nullable Stream readyStream() {
+        if (stream != null && !stream.closed && stream.isSilent()) {
+            stream.closed = true;
+            stream.call.cancel("the node does not answer small reads", null);
+        }
         if ((stream == null || stream.closed) && nanoClock.getAsLong() - openedNanos >= REOPEN_NANOS) {
             openedNanos = nanoClock.getAsLong();
             stream = open();
@@ -86,8 +99,7 @@ final class SmallReads {
     private Stream open() {
         Context previous = Context.ROOT.attach();
         try {
-            Stream opened =
-                    new Stream(channel.newCall(ShardServiceGrpc.getReadSmallUnitsMethod(), CallOptions.DEFAULT));
+            Stream opened = new Stream(channel.newCall(ShardServiceGrpc.getReadSmallUnitsMethod(), OPTIONS));
             opened.call.start(opened, new Metadata());
             opened.call.request(SmallReadLimit.SMALL_READ_LIMIT_UNANSWERED_VALUE);
             return opened;
@@ -96,12 +108,13 @@ final class SmallReads {
         }
     }
 
-    private static final class Stream extends ClientCall.Listener<SmallReadAnswer> {
+    private final class Stream extends ClientCall.Listener<SmallReadAnswer> {
         private final ClientCall<SmallRead, SmallReadAnswer> call;
 
         /** A cancelled read stays here, so that a hanging disk fills the stream and gets no further reads from it. */
         private final Map<Long, Read> unanswered = new ConcurrentHashMap<>();
 
+        private volatile long progressNanos;
         private volatile boolean accepted;
         private volatile boolean closed;
 
@@ -116,6 +129,10 @@ final class SmallReads {
                     && call.isReady();
         }
 
+        boolean isSilent() {
+            return !unanswered.isEmpty() && nanoClock.getAsLong() - progressNanos > SILENCE_NANOS;
+        }
+
         @Override
         public void onHeaders(Metadata headers) {
             accepted = true;
@@ -123,6 +140,7 @@ final class SmallReads {
 
         @Override
         public void onMessage(SmallReadAnswer answer) {
+            progressNanos = nanoClock.getAsLong();
             call.request(1);
             if (!answer.hasUnit()) {
                 repeat(answer.getId());

@@ -84,6 +84,16 @@ final class SmallReadsTest {
         assertThat(read(101)).isPresent();
     }
 
+    @Test
+    void silentStreamIsReplacedAndItsReadsAreRepeated() {
+        nanos.addAndGet(Duration.ofHours(1).toNanos());
+        assertThat(read(1)).as("a read after an idle time").isPresent();
+        nanos.addAndGet(Duration.ofSeconds(6).toNanos());
+        assertThat(read(2)).isEmpty();
+        assertThat(events).containsExactly("call 1 requested 1");
+        assertThat(streams).hasSize(2);
+    }
+
     private Optional<ShardRead> read(int stripe) {
         return reads.tryRead(
                 ReadShardRequest.newBuilder().setFirstStripe(stripe).build(),
@@ -142,7 +152,9 @@ final class SmallReadsTest {
         public void request(int messages) {}
 
         @Override
-        public void cancel(@Nullable String message, @Nullable Throwable cause) {}
+        public void cancel(@Nullable String message, @Nullable Throwable cause) {
+            listener().onClose(Status.CANCELLED, new Metadata());
+        }
 
         @Override
         public void halfClose() {}
