@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,8 +93,8 @@ class WorkloadValuesTest {
         Map<String, PodTemplateSpec> pods = pods(Chart.renderWithHooks(
                 copy, Stream.concat(layout, own.map((section + ".")::concat)).toArray(String[]::new)));
 
-        PodTemplateSpec pod = pods.remove(name);
-        assertThat(pod).satisfies(WorkloadValuesTest::hasUsualValues);
+        PodTemplateSpec pod = Objects.requireNonNull(pods.remove(name), name);
+        hasUsualValues(pod);
         assertThat(container(pod).getEnv()).extracting(EnvVar::getName).contains("GIVEN");
         assertThat(pods.toString()).doesNotContainIgnoringCase("given");
     }
