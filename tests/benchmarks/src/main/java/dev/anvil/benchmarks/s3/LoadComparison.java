@@ -44,18 +44,19 @@ final class LoadComparison {
         }
     }
 
-    private record Measured(WorkloadResult result, ProcessorUse.Result processors) {
+    private record Measured(
+            WorkloadResult result, ProcessorUse.Result processors, Map<String, Double> secondsOfServices) {
         void addTo(ResultTable table, String row, String store) {
             table.add(row, store, result.perSecond(), processors.isVoid());
         }
 
-        void addCostTo(ResultTable table, String row, String store, long objectBytes) {
+        void addCostTo(ResultTable table, String row, String column, double seconds, long objectBytes) {
             boolean large = objectBytes >= 1 << 20;
             double amount = large
                     ? (double) result.bytes() / (1 << 30)
                     : result.micros().getTotalCount() / 1e6;
             String unit = large ? ", seconds per GiB" : ", µs per request";
-            table.add(row + unit, store, processors.secondsOfStore() / amount, processors.isVoid());
+            table.add(row + unit, column, seconds / amount, processors.isVoid());
         }
     }
 
@@ -71,6 +72,8 @@ final class LoadComparison {
     private final ResultTable firstMinute;
     private final ResultTable rates;
     private final ResultTable costs;
+    private final ResultTable serviceCosts =
+            new ResultTable("Processor time of each service, without its compilers", ServiceUse.SERVICES);
     private final ResultTable warmUp;
     private final ResultTable deferred;
     private final LatencyTable latencies;
@@ -195,7 +198,10 @@ final class LoadComparison {
                     + measured.processors().remark());
             measured.addTo(rates, row, name);
             if (!store.processes().isEmpty()) {
-                measured.addCostTo(costs, row, name, QuantityParser.bytes(group.size()));
+                long bytes = QuantityParser.bytes(group.size());
+                measured.addCostTo(costs, row, name, measured.processors().secondsOfStore(), bytes);
+                measured.secondsOfServices()
+                        .forEach((service, seconds) -> measured.addCostTo(serviceCosts, row, service, seconds, bytes));
             }
             if (group.size().equals(smallObjects.size())
                     && !measured.processors().isVoid()) {
@@ -225,6 +231,7 @@ final class LoadComparison {
                     runner.putMissingObjects();
                 }
                 ProcessorUse use = new ProcessorUse(proc, store, all);
+                ServiceUse services = new ServiceUse(proc, store);
                 WorkloadResult result = runner.run(workload);
                 if (result.failures() > 0) {
                     progress.accept(store.target() + " failed: " + result.line());
@@ -233,7 +240,7 @@ final class LoadComparison {
                         > result.micros().getTotalCount()) {
                     throw new IOException(store.target() + " fails too often to be measured");
                 }
-                results.add(new Measured(result, use.result()));
+                results.add(new Measured(result, use.result(), services.seconds()));
             }
             if (selected.getLast() == Workload.delete) {
                 session.deleteBucket();
@@ -247,6 +254,7 @@ final class LoadComparison {
     String markdown() {
         return rates.markdownWithRatios()
                 + costs.markdown()
+                + serviceCosts.markdown()
                 + rates.spread().markdown()
                 + firstMinute.markdownWithRatios()
                 + warmUp.markdown()
