@@ -93,11 +93,11 @@ final class FeedApi {
         while (page.getEventsList().isEmpty() && !page.getMore() && mayWaitUntil(deadline)) {
             suspension.suspend(limits);
             page = polls.await(first.user(), bucket, page, prefix, Duration.ofNanos(deadline - System.nanoTime()));
+            suspension.resume();
             if (Context.current().isCancelled()) {
                 // The client has gone, and the page has no events that would have to be authorized.
                 return page;
             }
-            suspension.resume();
             if (mayWaitUntil(deadline)) {
                 page = polls.read(bucket, page.getCursor(), prefix, limit);
             }
