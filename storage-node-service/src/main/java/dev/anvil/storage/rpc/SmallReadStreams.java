@@ -9,6 +9,8 @@ import dev.anvil.storage.v1.SmallReadAnswer;
 import dev.anvil.storage.v1.SmallReadLimit;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,10 +33,12 @@ final class SmallReadStreams implements ApplicationListener<GrpcServerShutdownEv
     private final LocalDrives drives;
     private final DirectBufferPool buffers;
     private final Semaphore unsentUnits;
+    private final Counter reads;
     private final Set<Stream> open = ConcurrentHashMap.newKeySet();
     private volatile boolean stopping;
 
-    SmallReadStreams(LocalDrives drives, DirectBufferPool buffers, UnsentUnits unsent) {
+    SmallReadStreams(LocalDrives drives, DirectBufferPool buffers, UnsentUnits unsent, MeterRegistry meters) {
+        this.reads = meters.counter("anvil.storage.small.reads");
         this.unsentUnits = unsent.permits(Urgency.CLIENT);
         this.drives = drives;
         this.buffers = buffers;
@@ -63,6 +67,7 @@ final class SmallReadStreams implements ApplicationListener<GrpcServerShutdownEv
     }
 
     private Optional<ShardUnit> read(SmallRead request) {
+        reads.increment();
         try (UnitCursor.ReadUnit read = new UnitCursor(drives, request.getRead(), Urgency.CLIENT, buffers).next()) {
             return read.unit().buffer().remaining() < SmallReadLimit.SMALL_READ_LIMIT_BYTES_VALUE
                     ? Optional.of(read.message())

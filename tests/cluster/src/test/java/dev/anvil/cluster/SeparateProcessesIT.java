@@ -18,6 +18,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** Runs the common checks on five separate processes. */
 @RunsIn(Level.CI)
 class SeparateProcessesIT extends EndToEndChecks {
+    private static final String SMALL_READS = "anvil_storage_small_reads_total";
+
     @TempDir
     static Path folder;
 
@@ -51,7 +53,8 @@ class SeparateProcessesIT extends EndToEndChecks {
             s3.putObject(b -> b.bucket("one-call").key("k"), RequestBody.fromBytes(new byte[4_096]));
             double lookUps = catalogue.sum(count, "\"LookUpObject\"");
             double hedgedBefore = gateway.sum("anvil_blob_reads_hedged_total", "");
-            double reads = drives.sum(count, "\"ReadShard\"");
+            double reads = shardReads(drives);
+            double shared = drives.sum(SMALL_READS, "");
             for (int i = 0; i < gets; i++) {
                 assertThat(s3.getObjectAsBytes(b -> b.bucket("one-call").key("k"))
                                 .asByteArray())
@@ -61,8 +64,14 @@ class SeparateProcessesIT extends EndToEndChecks {
             // On a busy machine a slow read is repeated at another drive.
             double hedged = gateway.sum("anvil_blob_reads_hedged_total", "") - hedgedBefore;
             // A drive counts a call only after it has sent the unit.
-            await().untilAsserted(() ->
-                    assertThat(drives.sum(count, "\"ReadShard\"") - reads).isBetween((double) gets, gets + hedged));
+            await().untilAsserted(() -> assertThat(shardReads(drives) - reads).isBetween((double) gets, gets + hedged));
+            assertThat(drives.sum(SMALL_READS, ""))
+                    .as("reads that shared a stream")
+                    .isGreaterThan(shared);
         }
+    }
+
+    private static double shardReads(Meters drives) {
+        return drives.sum("grpc_server_seconds_count", "\"ReadShard\"") + drives.sum(SMALL_READS, "");
     }
 }
