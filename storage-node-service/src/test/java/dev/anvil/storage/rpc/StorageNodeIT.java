@@ -225,6 +225,8 @@ class StorageNodeIT {
 
         assertThat(writer.end().get(10, TimeUnit.SECONDS)).isNull();
         assertThat(answer).isCompleted();
+        // If the drive was busy with the seal, it drops the other shard a moment later.
+        Awaitility.await().until(() -> openShards() == 0);
         WriteAnswer late = await(writer().seal(open, 1, 10));
         assertThat(late.getFailed().getFailure()).isEqualTo(ShardFailure.SHARD_FAILURE_EXPIRED);
     }
