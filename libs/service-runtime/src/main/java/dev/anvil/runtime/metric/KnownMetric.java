@@ -129,6 +129,8 @@ public enum KnownMetric {
             1 while the disk is [much slower than its peers](../operations/drives.md#a-slow-disk)""", "drive"),
     STORAGE_DRIVE_FAILED(STORAGE, GAUGE, """
             1 after an I/O error, or if the drive cannot be opened. Nothing is written to it then""", "drive"),
+    STORAGE_SMALL_READS_TOTAL(STORAGE, COUNTER, """
+            Reads of small units that other nodes have sent on a shared stream. They are not among the gRPC calls"""),
     MEMBERSHIP_SERVICES(MEMBERSHIP, GAUGE, """
             Services by role and state, as this peer sees them. `lost`: a storage node that did not return
             and still has shards ([when nodes fail](../operations/scaling.md#when-nodes-fail))""", "role", "state"),
