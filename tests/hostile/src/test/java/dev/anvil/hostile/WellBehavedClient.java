@@ -76,7 +76,7 @@ final class WellBehavedClient implements AutoCloseable {
             byte[] bytes = new byte[random.nextInt(4) == 0 ? MEDIUM : SMALL];
             random.nextBytes(bytes);
             String connection = random.nextBoolean() ? "keep-alive" : "close";
-            timed(
+            boolean stored = timed(
                     "put " + key,
                     () -> s3.putObject(
                             put -> put.bucket(BUCKET)
@@ -88,7 +88,7 @@ final class WellBehavedClient implements AutoCloseable {
                                 .key(key)
                                 .overrideConfiguration(with -> with.putHeader("Connection", connection)))
                         .asByteArrayUnsafe();
-                if (!Arrays.equals(read, bytes)) {
+                if (stored && !Arrays.equals(read, bytes)) {
                     failures.add("get " + key + " returned other bytes than were put");
                 }
             });
@@ -96,15 +96,19 @@ final class WellBehavedClient implements AutoCloseable {
         }
     }
 
-    private void timed(String what, Runnable request) {
+    /** Returns whether the request has succeeded. */
+    private boolean timed(String what, Runnable request) {
         long begun = System.nanoTime();
         try {
             request.run();
+            return true;
         } catch (SdkException e) {
             failures.add(
                     what + " failed after its retries and " + Duration.ofNanos(System.nanoTime() - begun) + ": " + e);
+            return false;
+        } finally {
+            nanos.add(System.nanoTime() - begun);
         }
-        nanos.add(System.nanoTime() - begun);
     }
 
     /** Stops the client and returns its results. */
