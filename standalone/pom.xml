@@ -54,11 +54,6 @@
     </dependency>
 
     <dependency>
-      <!-- Creates the certificates for TLS between nodes. -->
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
       <!-- Obtains the certificate for HTTPS from an authority such as Let's Encrypt. -->
       <groupId>org.shredzone.acme4j</groupId>
       <artifactId>acme4j-client</artifactId>

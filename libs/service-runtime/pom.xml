@@ -122,10 +122,9 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- Creates certificates for tests. -->
+      <!-- Creates the certificates for TLS between services. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

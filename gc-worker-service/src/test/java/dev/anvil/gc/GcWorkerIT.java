@@ -45,6 +45,7 @@ class GcWorkerIT {
                     "--server.address=127.0.0.1",
                     "--server.port=0",
                     "--anvil.cluster-secret=a secret for this test only",
+                    "--anvil.cluster-tls=false",
                     "--anvil.membership-link.addresses=" + suite.address(),
                     "--anvil.metadata.addresses=" + suite.address(),
                     "--anvil.own-region=test-region",

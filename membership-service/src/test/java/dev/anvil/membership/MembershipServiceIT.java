@@ -392,6 +392,7 @@ class MembershipServiceIT {
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--anvil.cluster-secret=" + SECRET,
+                "--anvil.cluster-tls=false",
                 "--anvil.own-region=test-region",
                 "--anvil.down-after=4s");
     }

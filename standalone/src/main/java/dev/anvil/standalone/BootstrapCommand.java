@@ -7,9 +7,12 @@ import dev.anvil.model.RegionName;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
+import dev.anvil.runtime.tls.ClusterCertificates;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import io.grpc.ManagedChannel;
@@ -18,6 +21,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -50,13 +54,18 @@ final class BootstrapCommand implements Callable<Integer> {
         Map<String, String> environment = System.getenv();
         List<HostPort> metadata =
                 HostPort.parseList("METADATA_ADDRS", environment.getOrDefault("METADATA_ADDRS", "127.0.0.1:50061"));
-        ClusterSecret secret = ClusterSecret.of(environment.getOrDefault(
-                InstanceVariables.CLUSTER_SECRET, environment.getOrDefault("CLUSTER_SECRET", "")));
+        String secret = environment.getOrDefault(
+                InstanceVariables.CLUSTER_SECRET, environment.getOrDefault("CLUSTER_SECRET", ""));
+        boolean usesTls = !"false".equalsIgnoreCase(environment.get(KnownSetting.ANVIL_CLUSTER_TLS.name()));
         RegionName region = region(environment.getOrDefault("REGION", ""));
         ManagedChannel channel = new ServiceChannelFactory(
-                        new ServiceCredential(secret, InstantSource.system()),
+                        new ServiceCredential(ClusterSecret.of(secret), InstantSource.system()),
                         new InProcessServers(),
-                        ClusterTls.of(environment))
+                        ClusterTls.of(environment)
+                                .or(() -> usesTls
+                                        ? Optional.of(ClusterCertificates.following(
+                                                new LiveSecret(List.of(secret)), InstantSource.system()))
+                                        : Optional.empty()))
                 .open(metadata);
         try {
             InitialTenantCreator.InitialAccessKey key = new InitialTenantCreator(channel).run(region);
@@ -73,7 +82,7 @@ final class BootstrapCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "no metadata service is reachable at "
                             + metadata.stream().map(HostPort::toString).collect(Collectors.joining(", "))
-                            + " (METADATA_ADDRS): start it, and run this command again when it is ready",
+                            + " (METADATA_ADDRS): start it, check that ANVIL_CLUSTER_SECRET is the same as its own, and run this command again",
                     e);
         } finally {
             channel.shutdownNow();

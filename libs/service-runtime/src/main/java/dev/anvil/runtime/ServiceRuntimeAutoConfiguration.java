@@ -8,6 +8,7 @@ import dev.anvil.runtime.channel.LocalShards;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretSettings;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
 import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.credential.ServiceCredential;

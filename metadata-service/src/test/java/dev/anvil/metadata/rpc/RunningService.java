@@ -73,6 +73,7 @@ public final class RunningService implements AutoCloseable {
                 globalUrl,
                 "anvil.database.regional-url",
                 regionalUrl));
+        settings.put("anvil.cluster-tls", "false");
         settings.putAll(more);
         List<String> arguments = new ArrayList<>();
         settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));

@@ -41,6 +41,7 @@ final class ServiceProcess implements AutoCloseable {
         command.add("--server.address=127.0.0.1");
         command.add("--server.port=0");
         command.add("--anvil.cluster-secret=" + CLUSTER_SECRET);
+        command.add("--anvil.cluster-tls=false");
         command.add("--anvil.secret-encryption-key=" + RunningService.KEY);
         command.add("--anvil.own-region=" + RunningService.REGION);
         command.add("--anvil.database.global-url=" + globalUrl);

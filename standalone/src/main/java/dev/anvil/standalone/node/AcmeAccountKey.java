@@ -1,6 +1,7 @@
 package dev.anvil.standalone.node;
 
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.tls.ClusterCertificates;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.function.Supplier;

@@ -7,6 +7,7 @@ import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.tls.ClusterCertificates;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
@@ -29,7 +30,9 @@ public record NodeNetwork(
     public static NodeNetwork of(UpSettings settings, Secrets secrets) {
         LiveSecret secret = secrets.live().cluster();
         Optional<ClusterTls> tls = ClusterTls.of(settings.environment())
-                .or(() -> settings.network().map(_ -> ClusterCertificates.following(secret)));
+                .or(() -> settings.usesClusterTls()
+                        ? Optional.of(ClusterCertificates.following(secret, InstantSource.system()))
+                        : Optional.empty());
         ServiceCredential credential = new ServiceCredential(ClusterSecret.following(secret), InstantSource.system());
         InProcessServers inProcess = new InProcessServers();
         return new NodeNetwork(
@@ -56,7 +59,8 @@ public record NodeNetwork(
         return new ServiceChannelFactory(
                 new ServiceCredential(ClusterSecret.following(secret), InstantSource.system()),
                 new InProcessServers(),
-                ClusterTls.of(variables).or(() -> Optional.of(ClusterCertificates.following(secret))));
+                ClusterTls.of(variables)
+                        .or(() -> Optional.of(ClusterCertificates.following(secret, InstantSource.system()))));
     }
 
     /** In a network, other nodes call the services of this one through a single port. */

@@ -95,6 +95,10 @@ record ServiceBeans(
                     () -> DatabaseWiring.movedUrls(databases.await()));
             register(context, "primaryWait", PrimaryWait.class, () -> databases.await()::awaitPrimary);
         }
+        // If the certificates are in files, each service creates this bean itself.
+        if (settings.usesClusterTls() && ClusterTls.of(settings.environment()).isEmpty()) {
+            register(context, "nodeTls", ClusterTls.class, network.tls()::orElseThrow);
+        }
         settings.nodeAddress().ifPresent(address -> registerNetwork(service, context, address));
         if (service.role() == settings.roles().managementService()) {
             Set<HostedService> others = Stream.of(HostedService.values())
@@ -121,10 +125,6 @@ record ServiceBeans(
     }
 
     private void registerNetwork(HostedService service, GenericApplicationContext context, HostPort address) {
-        // If the certificates are in files, each service creates this bean itself.
-        if (ClusterTls.of(settings.environment()).isEmpty()) {
-            register(context, "nodeTls", ClusterTls.class, network.tls()::orElseThrow);
-        }
         if (service == GATEWAY) {
             if (settings.separateNodePort().isEmpty()) {
                 register(

@@ -3,6 +3,7 @@ package dev.anvil.standalone.service;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.KnownSetting;
+import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.setting.ClusterDiscoverySettings;
 import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.Secrets;
@@ -44,6 +45,8 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         // The service is registered when membership has started as well.
         properties.put("anvil.membership-link.addresses", "");
         properties.put("anvil.metadata.bind", LOOPBACK);
+        // The node records its own schedule in the catalogue, if it has one.
+        properties.put("anvil.backup.every", "");
         properties.put("anvil.database.global-url", databases.global());
         properties.put("anvil.database.regional-url", databases.regional());
         properties.put(
@@ -65,6 +68,7 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         putPeers(properties, addresses);
         if (settings.network().isEmpty()) {
             putServer(properties, "spring.grpc.server", settings.cluster().storage());
+            properties.put(ClusterTls.ENABLED, String.valueOf(settings.usesClusterTls()));
         }
         // Gateways of other nodes connect to this address. Port 0 stands for the actual port.
         properties.put(
@@ -126,6 +130,8 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         properties.put("spring.profiles.active", role + (hasManagementPort(role) ? ",management-port" : ""));
         properties.put("anvil.own-region", settings.region().value());
         properties.put("anvil.cluster-secret", secrets.cluster());
+        // The ports of the services are on loopback. Other machines use the port of the node, or that of its drives.
+        properties.put(ClusterTls.ENABLED, "false");
         return properties;
     }
 

@@ -51,11 +51,7 @@ public record NetworkAddress(String host) {
 
     /** Returns the address with all interfaces instead of a loopback address, which no other machine could reach. */
     HostPort reachable(HostPort address) {
-        boolean isLoopback = address.host().equals("localhost")
-                || literal(address.host())
-                        .filter(InetAddress::isLoopbackAddress)
-                        .isPresent();
-        return isLoopback ? new HostPort(wildcard(), address.port()) : address;
+        return HostPort.isLoopback(address.host()) ? new HostPort(wildcard(), address.port()) : address;
     }
 
     QuicMultiaddr listen(int port) {

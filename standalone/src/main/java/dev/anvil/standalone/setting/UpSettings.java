@@ -70,8 +70,9 @@ public record UpSettings(
         HttpsSettings https = HttpsSettings.read(sources, folder);
         Optional<SettingValue> management = sources.get(KnownSetting.MANAGEMENT_BIND_ADDR);
         Optional<SettingValue> console = sources.get(KnownSetting.CONSOLE_BIND_ADDR);
-        Optional<NetworkAddress> network =
-                sources.get(KnownSetting.ANVIL_NETWORK).map(NetworkAddress::parse);
+        Optional<NetworkAddress> network = sources.get(KnownSetting.ANVIL_NETWORK)
+                .or(() -> announcedHost(sources))
+                .map(NetworkAddress::parse);
         HostPort api = address(sources.get(KnownSetting.API_LISTEN_ADDR), https.defaultAddress(50_051));
         HostPort s3 = address(
                 sources.get(KnownSetting.HTTP_BIND_ADDR),
@@ -107,6 +108,26 @@ public record UpSettings(
         settings.requireReachableAddresses();
         sources.get(KnownSetting.ANVIL_MEMORY).ifPresent(UpSettings::requireMemorySize);
         return settings;
+    }
+
+    /** A node that announces an address to other machines must also listen for them. */
+    private static Optional<SettingValue> announcedHost(SettingSources sources) {
+        return addresses(sources.get(KnownSetting.PUBLIC_CLUSTER_ADDRS)).stream()
+                .map(QuicMultiaddr::host)
+                .filter(host -> !HostPort.isLoopback(host))
+                .findFirst()
+                .map(host -> new SettingValue(KnownSetting.PUBLIC_CLUSTER_ADDRS.name(), host));
+    }
+
+    /** Returns whether this node and the services in other processes use TLS with each other. */
+    public boolean usesClusterTls() {
+        boolean leavesThisMachine = Stream.of(
+                        Stream.of(cluster.listen().host()),
+                        roles.membership().stream().map(HostPort::host),
+                        roles.metadata().stream().map(HostPort::host))
+                .flatMap(hosts -> hosts)
+                .anyMatch(host -> !HostPort.isLoopback(host));
+        return network.isPresent() || sources.flag(KnownSetting.ANVIL_CLUSTER_TLS, leavesThisMachine);
     }
 
     /** The launcher applies this setting, and ignores an invalid one. */

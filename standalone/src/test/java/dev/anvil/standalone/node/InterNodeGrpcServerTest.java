@@ -15,6 +15,7 @@ import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.tls.ClusterCertificates;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -61,7 +62,8 @@ class InterNodeGrpcServerTest {
     @BeforeEach
     void start() throws IOException {
         server.add(List.of(new View().bindService(), new FailoverGrpcService().bindService()));
-        listening = server.start(new HostPort("127.0.0.1", 0), ClusterCertificates.following(ofServer));
+        listening = server.start(
+                new HostPort("127.0.0.1", 0), ClusterCertificates.following(ofServer, InstantSource.system()));
     }
 
     @AfterEach
@@ -70,7 +72,7 @@ class InterNodeGrpcServerTest {
     }
 
     private static ClusterTls certificate(String... secrets) {
-        return ClusterCertificates.following(new LiveSecret(List.of(secrets)));
+        return ClusterCertificates.following(new LiveSecret(List.of(secrets)), InstantSource.system());
     }
 
     private String regionWith(Optional<ClusterTls> tls) {

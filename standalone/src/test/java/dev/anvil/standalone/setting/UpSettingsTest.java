@@ -104,6 +104,23 @@ class UpSettingsTest {
     }
 
     @Test
+    void anAnnouncedAddressPutsTheNodeIntoANetwork() {
+        UpSettings settings = read(Map.of(
+                "PUBLIC_ADDRS", "/ip4/203.0.113.1/udp/7443/quic-v1", "PUBLIC_GRPC_ADDR", "http://203.0.113.1:50051"));
+        assertThat(settings.cluster().listen()).hasToString("/ip4/0.0.0.0/udp/7443/quic-v1");
+        assertThat(settings.nodeAddress()).contains(new HostPort("203.0.113.1", 50_051));
+        assertThat(settings.usesClusterTls()).isTrue();
+    }
+
+    @Test
+    void onlyNodesOnLoopbackDoWithoutTls() {
+        assertThat(read(Map.of()).usesClusterTls()).isFalse();
+        assertThat(read(Map.of("QUIC_BIND_ADDR", "/ip4/0.0.0.0/udp/7443/quic-v1"))
+                        .usesClusterTls())
+                .isTrue();
+    }
+
+    @Test
     void nodeInNetworkListensOnAllInterfacesAndAnnouncesItsAddress() {
         Map<String, String> network = Map.of("ANVIL_NETWORK", "203.0.113.2");
         assertThat(read(network).cluster().listen()).hasToString("/ip4/0.0.0.0/udp/7443/quic-v1");

@@ -36,6 +36,7 @@ final class RunningNode implements AutoCloseable {
                 "--ANVIL_STORAGE_PORT=0",
                 "--ANVIL_STORAGE_MANAGEMENT_PORT=0",
                 "--anvil.cluster-secret=a-secret-for-tests-only",
+                "--anvil.cluster-tls=false",
                 "--anvil.storage.drives-root=" + root,
                 "--anvil.storage.drive-count=" + drives,
                 "--anvil.storage.reserve=0B"));

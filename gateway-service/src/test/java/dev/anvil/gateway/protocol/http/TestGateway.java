@@ -81,6 +81,7 @@ public final class TestGateway implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.config.name=gateway",
                 "--anvil.cluster-secret=0123456789abcdef0123456789abcdef",
+                "--anvil.cluster-tls=false",
                 "--anvil.own-region=" + region,
                 "--jwt.secret=0123456789abcdef",
                 "--anvil.gateway.s3-address=127.0.0.1:0",

@@ -15,15 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.grpc.server.autoconfigure.GrpcServerAutoConfiguration;
 import org.springframework.boot.grpc.server.autoconfigure.GrpcServerExecutorProvider;
 import org.springframework.boot.grpc.server.autoconfigure.GrpcServerProperties;
-import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -53,7 +50,7 @@ class ServicePortAutoConfiguration {
     @Bean
     NettyGrpcServerFactory grpcServerFactory(
             GrpcServerProperties properties,
-            SslBundles bundles,
+            Environment environment,
             ServiceCredential credential,
             UnverifiedConnectionLimiter unverified,
             ObjectProvider<SocketAcceptor> socketAcceptor,
@@ -68,10 +65,12 @@ class ServicePortAutoConfiguration {
                 .keepAliveTime(requireNonNull(keepalive.getTime()).toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(requireNonNull(keepalive.getTimeout()).toMillis(), TimeUnit.MILLISECONDS));
         customizers.orderedStream().forEach(allCustomizers::add);
-        SslManagerBundle tls = tls(properties, bundles);
-        Optional<ClusterTls> socketTls = tls == null ? Optional.empty() : Optional.of(clusterTls.getObject());
+        // In `anvil up`, a service may call other nodes by TLS although its own port is only local and has none.
+        Optional<ClusterTls> tls = environment.getProperty(ClusterTls.ENABLED, Boolean.class, true)
+                ? Optional.of(clusterTls.getObject())
+                : Optional.empty();
         Optional<SocketPort> sockets = Optional.ofNullable(socketAcceptor.getIfAvailable())
-                .map(acceptor -> new SocketPort(() -> Optional.of(acceptor), socketTls));
+                .map(acceptor -> new SocketPort(() -> Optional.of(acceptor), tls));
         sockets.ifPresent(_ -> allCustomizers.add(SocketPort::useDetachableChannels));
         ServicePortServerFactory factory = new ServicePortServerFactory(
                 new HostPort(
@@ -79,17 +78,12 @@ class ServicePortAutoConfiguration {
                                 requireNonNull(properties.getPort()))
                         .toString(),
                 allCustomizers,
-                tls,
+                tls.map(ClusterTls::managers).orElse(null),
                 credential,
                 unverified,
                 sockets);
         services.findServices().forEach(service -> factory.addService(configurer.configure(service, factory)));
         return factory;
-    }
-
-    private static @Nullable SslManagerBundle tls(GrpcServerProperties properties, SslBundles bundles) {
-        @Nullable String bundle = properties.getSsl().getBundle();
-        return bundle == null ? null : bundles.getBundle(bundle).getManagers();
     }
 
     @Bean

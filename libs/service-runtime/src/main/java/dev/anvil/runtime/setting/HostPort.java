@@ -1,7 +1,9 @@
 package dev.anvil.runtime.setting;
 
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** An address in a setting: {@code host:port} or {@code [::1]:port}, optionally with {@code http://} in front. */
 public record HostPort(String host, int port) {
@@ -46,6 +48,25 @@ public record HostPort(String host, int port) {
                     "give the gRPC addresses of the " + service + " service, for example " + service + ":50061");
         }
         return addresses;
+    }
+
+    /** Returns whether the host stands for this machine alone. No name is looked up. */
+    public static boolean isLoopback(String host) {
+        return host.equals("localhost")
+                || literal(host).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    /** Returns whether the host is a name in the DNS, whose addresses may change. */
+    public boolean hasHostName() {
+        return !isLoopback(host) && literal(host).isEmpty();
+    }
+
+    private static Optional<InetAddress> literal(String host) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(host));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     private static InvalidSettingException invalid(String variable, String text) {

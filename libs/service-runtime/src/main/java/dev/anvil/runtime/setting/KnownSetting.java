@@ -93,7 +93,9 @@ public enum KnownSetting {
     ANVIL_BACKUP_TO(BACKUPS, "U", LOCAL, "", """
             An existing folder, or `https://HOST/BUCKET/PREFIX`. `off` ends the schedule. Only nodes with the
             role `metadata` create backups""", "--backup-to"),
-    ANVIL_BACKUP_EVERY(BACKUPS, "U", LOCAL, "`1d`", "The time between backups, at least `1m`"),
+    ANVIL_BACKUP_EVERY(BACKUPS, "M U", LOCAL, "U: `1d`", """
+            The time between backups, at least `1m`. A metadata service creates none, but reports when those of your
+            scheduler are overdue"""),
     ANVIL_BACKUP_KEEP(BACKUPS, "U", LOCAL, "`7`", "The number of backups that the schedule leaves in its place"),
     ANVIL_BACKUP_ACCESS_KEY(BACKUPS, "U", LOCAL, "", """
             The key for the bucket. It must be allowed to list, read, write and delete objects, and to list and
@@ -122,7 +124,8 @@ public enum KnownSetting {
             storage node or membership service that runs alone needs the second name, and takes port 0 for its
             own port""", "PUBLIC_GRPC_ADDR"),
     METADATA_ADDRS(ADDRESSES, "G W U", LOCAL, "", """
-            One or more `HOST:PORT` of metadata services, separated by commas. Calls are distributed over them"""),
+            One or more `HOST:PORT` of metadata services, separated by commas. Calls are distributed over them. With
+            a host name, those that have registered with the membership service are used too"""),
     MEMBERSHIP_ADDRS(ADDRESSES, "G M S W U", LOCAL, "", """
             The same for membership services. One is used; the others replace it if it fails. A metadata service
             also works without them, but is then not listed among the nodes"""),
@@ -194,8 +197,11 @@ public enum KnownSetting {
     ANVIL_ACME_BIND_ADDR(TLS, "U", LOCAL, "`0.0.0.0:80`", "Where the node answers the challenges of the authority"),
     ANVIL_PUBLIC_URL(TLS, "C U", LOCAL, "from the certificate", """
             The URL at which people reach S3. Shared links and shown commands contain it""", "--public-url"),
-    ANVIL_CLUSTER_TLS_CERTIFICATE(TLS, "all", LOCAL, "", """
-            A PEM file with the certificate. The services then use mutual TLS with each other"""),
+    ANVIL_CLUSTER_TLS(TLS, "all", LOCAL, "`true`; U: `false` if all its addresses are on loopback", """
+            Services use mutual TLS with each other. Set it to `false` on all of them if a service mesh encrypts their
+            traffic. Nodes with `ANVIL_NETWORK` or `ANVIL_CLUSTER_TLS_CERTIFICATE` always use TLS"""),
+    ANVIL_CLUSTER_TLS_CERTIFICATE(TLS, "all", LOCAL, "derived from the cluster secret", """
+            A PEM file with the certificate for TLS between services"""),
     ANVIL_CLUSTER_TLS_KEY(TLS, "all", LOCAL, "", "A PEM file with the key of `ANVIL_CLUSTER_TLS_CERTIFICATE`"),
     ANVIL_CLUSTER_TLS_CA(TLS, "all", LOCAL, "", """
             A PEM file with the authority that has signed the certificates of all services"""),
@@ -301,7 +307,7 @@ public enum KnownSetting {
             `true`: an OpenID Connect provider without client ids accepts tokens for any audience, as in Ceph.
             The trust policies of roles must then check the audience"""),
 
-    ANVIL_NETWORK(NODES, "U", LOCAL, "this machine only", """
+    ANVIL_NETWORK(NODES, "U", LOCAL, "the host of `PUBLIC_ADDRS`, or else this machine only", """
             The IP address or name at which other machines reach the node. The addresses to listen on and to
             announce follow from it, and connections between nodes use TLS""", "--network"),
     ANVIL_INVITE_FROM_CONSOLE(NODES, "U", LOCAL, "`false`", """

@@ -51,8 +51,8 @@ public final class ClusterTls {
     /** The DNS name that every certificate of the cluster must contain as a subject alternative name. */
     public static final String NAME = "anvil-cluster";
 
-    /** The SSL bundle of servers, which uses renewed files without being created again. */
-    static final String BUNDLE = "cluster";
+    /** The property of {@code ANVIL_CLUSTER_TLS}, which says whether the port of a service demands TLS. */
+    public static final String ENABLED = "anvil.cluster-tls";
 
     /** The bundle that Spring reads from the files. */
     static final String FILES = "cluster-files";

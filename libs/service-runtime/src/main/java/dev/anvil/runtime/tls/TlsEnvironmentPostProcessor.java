@@ -25,9 +25,9 @@ final class TlsEnvironmentPostProcessor implements EnvironmentPostProcessor {
                 .ifPresent(files -> add(bundles, PublicTlsBundleName.BUNDLE, files));
         TlsFiles.ofCluster(name -> environment.getProperty(name, "")).ifPresent(files -> {
             add(bundles, ClusterTls.FILES, files);
-            bundles.put("spring.grpc.server.ssl.bundle", ClusterTls.BUNDLE);
-            // Callers without a certificate of the cluster are rejected during the handshake.
-            bundles.put("spring.grpc.server.ssl.client-auth", "REQUIRE");
+            environment
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource("cluster certificates", Map.of(ClusterTls.ENABLED, true)));
         });
         if (!bundles.isEmpty()) {
             bundles.put("spring.ssl.bundle.watch.file.quiet-period", "2s");

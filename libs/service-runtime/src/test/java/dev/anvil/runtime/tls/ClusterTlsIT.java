@@ -10,6 +10,7 @@ import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -43,6 +44,7 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 @RunsIn(Level.CI)
 class ClusterTlsIT {
     private static final String SECRET = "0123456789abcdef0123456789abcdef";
+    private static final String OTHER_SECRET = "f".repeat(32);
 
     @TempDir
     Path folder;
@@ -94,6 +96,42 @@ class ClusterTlsIT {
         assertThat(call(status)).as("the call that was running").isEqualTo("served");
         authority.hand(Duration.ofHours(1));
         await().until(() -> call(client, 1).equals("served"));
+    }
+
+    @Test
+    void withoutFilesOnlyOwnersOfTheSecretCanConnect() {
+        restart(Map.of());
+
+        assertThat(call(derivedFrom(SECRET), 1)).isEqualTo("served");
+        assertThat(call(derivedFrom(OTHER_SECRET), 1)).isEqualTo(Status.Code.UNAVAILABLE.name());
+        assertThat(call(Optional.empty(), 1)).isEqualTo(Status.Code.UNAVAILABLE.name());
+    }
+
+    @Test
+    void bothSecretsOfARotationAreTrusted() {
+        restart(Map.of("anvil.cluster-secret-also-accepted", OTHER_SECRET));
+
+        assertThat(call(derivedFrom(OTHER_SECRET, SECRET), 1)).isEqualTo("served");
+    }
+
+    @Test
+    void canBeTurnedOffUnlessThereAreFiles() {
+        restart(Map.of(ClusterTls.ENABLED, "false"));
+        assertThat(call(Optional.empty(), 1)).isEqualTo("served");
+
+        Map<String, String> files = authority.settings();
+        files.put(ClusterTls.ENABLED, "false");
+        restart(files);
+        assertThat(call(Optional.empty(), 1)).isEqualTo(Status.Code.UNAVAILABLE.name());
+    }
+
+    private void restart(Map<String, String> settings) {
+        service.close();
+        service = run(settings);
+    }
+
+    private static Optional<ClusterTls> derivedFrom(String... secrets) {
+        return Optional.of(ClusterCertificates.following(new LiveSecret(List.of(secrets)), InstantSource.system()));
     }
 
     @Test

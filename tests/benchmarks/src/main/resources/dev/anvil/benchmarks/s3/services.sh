@@ -12,10 +12,7 @@ $user initdb --auth=trust --username=anvil --encoding=UTF8 --locale=C postgres
 $user postgres -D postgres -p $((port + 1)) -k '' -c max_connections=200 &
 until psql -h 127.0.0.1 -p $((port + 1)) -U anvil postgres -c 'create database global' -c 'create database regional'; do sleep 1; done
 
-openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=anvil-cluster \
-    -addext subjectAltName=DNS:anvil-cluster -keyout key.pem -out cluster.pem
-export ANVIL_CLUSTER_TLS_CERTIFICATE="$folder/cluster.pem" ANVIL_CLUSTER_TLS_CA="$folder/cluster.pem" \
-    ANVIL_CLUSTER_TLS_KEY="$folder/key.pem" REGION=us-east-1 ENABLE_MDNS=false \
+export REGION=us-east-1 ENABLE_MDNS=false \
     GLOBAL_DATABASE_URL="postgres://anvil:none@127.0.0.1:$((port + 1))/global" \
     REGIONAL_DATABASE_URL="postgres://anvil:none@127.0.0.1:$((port + 1))/regional" \
     JWT_SECRET="$secret" ANVIL_SECRET_ENCRYPTION_KEY="$secret" ANVIL_CLUSTER_SECRET="$secret" \

@@ -10,6 +10,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -175,7 +177,18 @@ final class GrpcMembershipStream implements MembershipStream {
             }
         }
 
+        private static boolean isMismatchOfTls(@Nullable Throwable failure) {
+            return failure != null
+                    && (failure instanceof NotSslRecordException
+                            || failure instanceof CertificateException
+                            || isMismatchOfTls(failure.getCause()));
+        }
+
         private static MembershipException lost(Status status) {
+            if (isMismatchOfTls(status.getCause())) {
+                return MembershipException.refused("the TLS handshake has failed: give all services the same"
+                        + " ANVIL_CLUSTER_SECRET and ANVIL_CLUSTER_TLS, or certificates of the same authority");
+            }
             String description = status.getDescription() == null
                     ? status.getCode().name()
                     : status.getCode() + ": " + status.getDescription();

@@ -1,13 +1,21 @@
-package dev.anvil.runtime;
+package dev.anvil.runtime.credential;
 
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** Settings that every service needs: the secret of the cluster, set as {@code ANVIL_CLUSTER_SECRET}. */
 @ConfigurationProperties("anvil")
-record ClusterSecretSettings(
+public record ClusterSecretSettings(
         @DefaultValue("") String clusterSecret,
         @DefaultValue("") String clusterSecretAlsoAccepted) {
+    /** Returns the secret that signs, followed by those that are also accepted. */
+    public LiveSecret values() {
+        return new LiveSecret(
+                Stream.concat(Stream.of(clusterSecret), LiveSecret.split(clusterSecretAlsoAccepted).stream())
+                        .toList());
+    }
+
     @Override
     public String toString() {
         return "ClusterSecretSettings[hidden]";

@@ -1,8 +1,7 @@
-package dev.anvil.standalone.node;
+package dev.anvil.runtime.tls;
 
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
-import dev.anvil.runtime.tls.ClusterTls;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -23,6 +22,7 @@ import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
@@ -42,8 +42,8 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 
 /**
- * Certificates for TLS between nodes. The key of their authority is derived from the cluster secret, so every node can
- * issue its own certificate and verify those of the others, without files to distribute or to renew.
+ * Certificates for TLS between services. The key of their authority is derived from the cluster secret, so every
+ * process can issue its own certificate and verify those of the others, without files to distribute or to renew.
  */
 public final class ClusterCertificates {
     private static final String PURPOSE = "anvil-cluster-authority-v1";
@@ -60,11 +60,11 @@ public final class ClusterCertificates {
     private ClusterCertificates() {}
 
     /** Issues a certificate now and after each change, and trusts the authorities of all accepted secrets. */
-    public static ClusterTls following(LiveSecret secret) {
+    public static ClusterTls following(LiveSecret secret, InstantSource clock) {
         AtomicReference<@Nullable ClusterTls> tls = new AtomicReference<>();
         secret.watch(values -> {
             SslStoreBundle stores =
-                    stores(values.stream().map(ClusterSecret::of).toList(), Instant.now());
+                    stores(values.stream().map(ClusterSecret::of).toList(), clock.instant());
             ClusterTls existing = tls.get();
             if (existing == null) {
                 tls.set(ClusterTls.of(stores));
@@ -103,7 +103,8 @@ public final class ClusterCertificates {
         return derivedKey(secret, PURPOSE);
     }
 
-    static KeyPair derivedKey(ClusterSecret secret, String purpose) throws GeneralSecurityException {
+    /** Returns the same key of the curve P-256 for the same secret and purpose. */
+    public static KeyPair derivedKey(ClusterSecret secret, String purpose) throws GeneralSecurityException {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
         parameters.init(new ECGenParameterSpec(CURVE));
         ECParameterSpec curve = parameters.getParameterSpec(ECParameterSpec.class);
