@@ -144,7 +144,7 @@ services:
     environment:
       <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      PUBLIC_GRPC_ADDR: storage-1:50071
+      ANVIL_NODE_NAME: storage-1
       ANVIL_STORAGE_DRIVES: /drives/1
     volumes:
       - storage-1:/drives/1
@@ -156,7 +156,7 @@ services:
     environment:
       <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      PUBLIC_GRPC_ADDR: storage-2:50071
+      ANVIL_NODE_NAME: storage-2
       ANVIL_STORAGE_DRIVES: /drives/1
     volumes:
       - storage-2:/drives/1
@@ -168,7 +168,7 @@ services:
     environment:
       <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      PUBLIC_GRPC_ADDR: storage-3:50071
+      ANVIL_NODE_NAME: storage-3
       ANVIL_STORAGE_DRIVES: /drives/1
     volumes:
       - storage-3:/drives/1
@@ -180,7 +180,7 @@ services:
     environment:
       <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      PUBLIC_GRPC_ADDR: storage-4:50071
+      ANVIL_NODE_NAME: storage-4
       ANVIL_STORAGE_DRIVES: /drives/1
     volumes:
       - storage-4:/drives/1
@@ -192,7 +192,7 @@ services:
     environment:
       <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      PUBLIC_GRPC_ADDR: storage-5:50071
+      ANVIL_NODE_NAME: storage-5
       ANVIL_STORAGE_DRIVES: /drives/1
     volumes:
       - storage-5:/drives/1
@@ -204,7 +204,7 @@ services:
     environment:
       <<: *common
       MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
-      PUBLIC_GRPC_ADDR: storage-6:50071
+      ANVIL_NODE_NAME: storage-6
       ANVIL_STORAGE_DRIVES: /drives/1
     volumes:
       - storage-6:/drives/1

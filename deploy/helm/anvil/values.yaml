@@ -61,8 +61,8 @@ tls:
   # A Secret with tls.crt and tls.key: the gateways accept only TLS. Empty: plain text, for a proxy that terminates TLS.
   # The console also needs the key ca.crt, which cert-manager adds for a private authority.
   clients: ""
-  # A Secret with tls.crt, tls.key and ca.crt for the DNS name anvil-cluster, for example from cert-manager: all
-  # services use mutual TLS with each other (docs/operations/security.md).
+  # A Secret with tls.crt, tls.key and ca.crt for the DNS name anvil-cluster, for example from cert-manager, for
+  # the mutual TLS between services. Empty: they derive their certificates from the cluster secret.
   services: ""
   # A ConfigMap with ca.crt: authorities to trust for identity providers, webhooks and other sites, in addition to those
   # of Java. kube-root-ca.crt: pods of this cluster sign in with their service accounts (docs/operations/single-sign-on.md).
@@ -92,6 +92,8 @@ backup:
   # A Secret with ANVIL_BACKUP_ACCESS_KEY and ANVIL_BACKUP_SECRET_KEY, and ANVIL_BACKUP_REGION if the store needs it.
   existingSecret: ""
   schedule: "17 2 * * *"
+  # The longest time between two runs of the schedule. Anvil warns when a backup is late by as much again.
+  every: 1d
   keep: 7
   resources:
     requests: { cpu: 250m, memory: 512Mi }
@@ -215,6 +217,9 @@ storage:
   # One set of nodes per zone instead of `replicas`: [{name: eu-west-1a, replicas: 2}, ...].
   zones: []
   drives: { count: 1, size: 100Gi, className: "" }
+  # Further nodes with other disks or machines: [{name: large, replicas: 3, drives: {count: 4, size: 8Ti}}]. A group may
+  # also have zone, resources, nodeSelector and tolerations, and takes all other values from this section.
+  groups: []
   shutdownDelay: 5s
   javaOptions: ""
   # Allows an upgrade to reduce the number of nodes. Shards on removed nodes cannot be read, so drain the nodes first

@@ -162,10 +162,9 @@ capabilities:
       fieldPath: metadata.labels['topology.kubernetes.io/zone']
 {{- end -}}
 
-{{/* The first pod, and then any. The list must not depend on their number, or scaling them would restart all services. */}}
+{{/* The address of this Service stays the same when its pods are replaced or scaled, so no cache of the DNS matters. */}}
 {{- define "anvil.membershipAddresses" -}}
-{{- $name := include "anvil.name" (dict "root" . "component" "membership") -}}
-{{ $name }}-0.{{ $name }}:50081,{{ $name }}:50081
+{{ include "anvil.name" (dict "root" . "component" "membership") }}-any:50081
 {{- end -}}
 
 {{- define "anvil.bootstrapAddresses" -}}

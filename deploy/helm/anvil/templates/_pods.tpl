@@ -20,13 +20,16 @@ section of the workload, such as `gateway`. That section accepts the same keys a
 {{- toYaml $result -}}
 {{- end -}}
 
-{{/* The dict may also have `zone`, for a set of storage nodes. */}}
+{{/* The dict may also have `zone` and `group`, for a set of storage nodes. */}}
 {{- define "anvil.podMetadata" -}}
 {{- $v := include "anvil.podValues" . | fromYaml -}}
 labels:
   {{- include "anvil.selector" . | nindent 2 }}
   {{- with .zone }}
   anvil.dev/zone: {{ . }}
+  {{- end }}
+  {{- with .group }}
+  anvil.dev/group: {{ . }}
   {{- end }}
   {{- with $v.podLabels }}
   {{- toYaml . | nindent 2 }}

@@ -28,12 +28,12 @@ management:
       group:
         readiness:
           include: readinessState,drives,membership
-        # Ready, and no drive is loading its index.
+        # Ready, no drive is loading its index, and the next node may stop (RolloutGate).
         rollout:
-          include: readinessState,drives,membership
+          include: readinessState,drives,membership,rolloutGate
           status:
-            order: down,out-of-service,loading,up
-            http-mapping: { down: 503, out-of-service: 503, loading: 503 }
+            order: down,out-of-service,loading,unknown,up
+            http-mapping: { down: 503, out-of-service: 503, loading: 503, unknown: 503 }
 
 logging:
   level:

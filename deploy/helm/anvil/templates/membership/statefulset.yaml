@@ -33,8 +33,9 @@ spec:
               value: /data
             - name: CLUSTER_LISTEN_ADDR
               value: /ip4/0.0.0.0/udp/7443/quic-v1
+            # Peers remember this address, so a replaced pod finds them even while the DNS has their former ones.
             - name: PUBLIC_CLUSTER_ADDRS
-              value: /dns4/$(POD_NAME).{{ include "anvil.name" $c }}.{{ .Release.Namespace }}.svc/udp/7443/quic-v1
+              value: /ip4/$(POD_IP)/udp/7443/quic-v1
             - name: BOOTSTRAP_ADDRS
               value: {{ include "anvil.bootstrapAddresses" . }}
             - name: ENABLE_MDNS

@@ -33,6 +33,10 @@ spec:
             {{- include "anvil.zone" . | nindent 12 }}
             - name: MEMBERSHIP_ADDRS
               value: {{ include "anvil.membershipAddresses" . }}
+            {{- if .Values.backup.to }}
+            - name: ANVIL_BACKUP_EVERY
+              value: {{ .Values.backup.every | quote }}
+            {{- end }}
             - name: ANVIL_DATABASE_POOL_SIZE
               value: {{ $v.poolSize | quote }}
             - name: ANVIL_SECRET_ENCRYPTION_KEY

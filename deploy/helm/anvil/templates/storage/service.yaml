@@ -9,7 +9,7 @@ metadata:
     anvil.dev/metrics: "true"
 spec:
   clusterIP: None
-  # Shards can be read from nodes that are not ready.
+  # Metrics are also collected from pods that are not ready.
   publishNotReadyAddresses: true
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:

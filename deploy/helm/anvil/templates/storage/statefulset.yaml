@@ -1,16 +1,25 @@
 {{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "storage" "service" "storage-node-service" "values" .Values.storage "spread" true }}
 {{- $v := .Values.storage }}
-{{- $sets := list (dict "suffix" "" "zone" "" "replicas" $v.replicas) }}
+{{- $sets := list (dict "suffix" "" "zone" "" "group" "default" "replicas" $v.replicas "values" $v) }}
 {{- if $v.zones }}
 {{- $sets = list }}
 {{- range $v.zones }}
-{{- $sets = append $sets (dict "suffix" (printf "-%s" .name) "zone" .name "replicas" .replicas) }}
+{{- $sets = append $sets (dict "suffix" (printf "-%s" .name) "zone" .name "group" "default" "replicas" .replicas "values" $v) }}
 {{- end }}
+{{- end }}
+{{- range $v.groups }}
+{{- $own := pick . "drives" "resources" "nodeSelector" "tolerations" }}
+{{- $sets = append $sets (dict "suffix" (printf "-%s" .name) "zone" (.zone | default "") "group" .name "replicas" .replicas "values" (mergeOverwrite (deepCopy $v) $own)) }}
 {{- end }}
 {{- $wanted := dict }}
 {{- $nodes := 0 }}
+{{- $drives := 0 }}
 {{- range $sets }}
+{{- if hasKey $wanted (printf "%s%s" (include "anvil.name" $c) .suffix) }}
+{{- fail (printf "storage.zones and storage.groups need different names, but two are called %s" (trimPrefix "-" .suffix)) }}
+{{- end }}
+{{- $drives = add $drives (mul .replicas .values.drives.count) }}
 {{- $_ := set $wanted (printf "%s%s" (include "anvil.name" $c) .suffix) (int .replicas) }}
 {{- $nodes = add $nodes .replicas }}
 {{- end }}
@@ -25,12 +34,14 @@
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $bearable := include "anvil.bearableNodes" (dict "nodes" $nodes "drives" (mul $nodes $v.drives.count)) | int }}
+{{- $bearable := include "anvil.bearableNodes" (dict "nodes" $nodes "drives" $drives) | int }}
 {{- if gt (int $v.disruptionBudget.maxUnavailable) (max 1 $bearable) }}
 {{- fail (printf "storage.disruptionBudget.maxUnavailable: %d nodes may be unavailable at once, but objects on %d nodes tolerate the loss of only %d" (int $v.disruptionBudget.maxUnavailable) $nodes $bearable) }}
 {{- end }}
 {{- range $set := $sets }}
 {{- $name := printf "%s%s" (include "anvil.name" $c) $set.suffix }}
+{{- $v := $set.values }}
+{{- $c := merge (pick $set "zone" "group" "values") (omit $c "values") }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -44,8 +55,8 @@ spec:
   replicas: {{ $set.replicas }}
   serviceName: {{ include "anvil.name" $c }}
   podManagementPolicy: Parallel
-  {{- if gt (len $sets) (max 1 $bearable | int) }}
-  # A rolling update would replace a pod of every zone at once, more than objects tolerate. Delete pods one by one.
+  {{- if gt (len $sets) 1 }}
+  # Rolling updates would stop a pod of every set at once. Delete them one by one (docs/operations/kubernetes.md).
   updateStrategy: { type: OnDelete }
   {{- end }}
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
@@ -55,8 +66,9 @@ spec:
       {{- with $set.zone }}
       anvil.dev/zone: {{ . }}
       {{- end }}
+      anvil.dev/group: {{ $set.group }}
   template:
-    metadata: {{- include "anvil.podMetadata" (set $c "zone" $set.zone) | nindent 6 }}
+    metadata: {{- include "anvil.podMetadata" $c | nindent 6 }}
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
       {{- include "anvil.podSettings" $c | nindent 6 }}
@@ -77,15 +89,16 @@ spec:
             {{- end }}
             - name: MEMBERSHIP_ADDRS
               value: {{ include "anvil.membershipAddresses" $ }}
+            # Not a name, for which the DNS would return the address of the former pod for up to a minute.
             - name: PUBLIC_GRPC_ADDR
-              value: $(POD_NAME).{{ include "anvil.name" $c }}:50071
+              value: $(POD_IP):50071
             - name: ANVIL_STORAGE_DRIVES
               value: {{ range $i := until (int $v.drives.count) }}{{ if $i }},{{ end }}/drives/{{ add1 $i }}{{ end }}
             {{- include "anvil.extraEnv" (list $c 12) }}
           ports:
             - { name: grpc, containerPort: 50071 }
             - { name: management, containerPort: 20072 }
-          {{- /* An upgrade must not stop the next pod while a drive of this one loads its index. */}}
+          {{- /* A pod is ready when the next may stop: its drives have loaded, the gateways reach it, and repairs have ended. */}}
           {{- include "anvil.probes" $ | replace "health/readiness" "health/rollout" | nindent 10 }}
           resources: {{- include "anvil.storageResources" $v | nindent 12 }}
           volumeMounts:

@@ -713,6 +713,27 @@ spec:
     - { name: management, port: 20082, targetPort: management }
     - { name: gossip, port: 7443, targetPort: gossip, protocol: UDP }
 ---
+# Source: anvil/templates/membership/service.yaml
+# The other services register with any pod that is ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: anvil-membership-any
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: membership
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  selector:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: membership
+  ports:
+    - { name: grpc, port: 50081, targetPort: grpc }
+---
 # Source: anvil/templates/metadata/service.yaml
 # Headless, because gRPC clients keep their connections: they resolve all pods and balance the calls themselves.
 apiVersion: v1
@@ -772,7 +793,7 @@ metadata:
     anvil.dev/metrics: "true"
 spec:
   clusterIP: None
-  # Shards can be read from nodes that are not ready.
+  # Metrics are also collected from pods that are not ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: anvil
@@ -1052,7 +1073,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -1252,7 +1273,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -1451,7 +1472,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: ANVIL_WORKER_CONCURRENCY
               value: "16"
             - name: ANVIL_RECLAIM_DELAY
@@ -1609,7 +1630,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1943,8 +1964,9 @@ spec:
               value: /data
             - name: CLUSTER_LISTEN_ADDR
               value: /ip4/0.0.0.0/udp/7443/quic-v1
+            # Peers remember this address, so a replaced pod finds them even while the DNS has their former ones.
             - name: PUBLIC_CLUSTER_ADDRS
-              value: /dns4/$(POD_NAME).anvil-membership.s3.svc/udp/7443/quic-v1
+              value: /ip4/$(POD_IP)/udp/7443/quic-v1
             - name: BOOTSTRAP_ADDRS
               value: /dns4/anvil-membership-0.anvil-membership.s3.svc/udp/7443/quic-v1,/dns4/anvil-membership-1.anvil-membership.s3.svc/udp/7443/quic-v1,/dns4/anvil-membership-2.anvil-membership.s3.svc/udp/7443/quic-v1
             - name: ENABLE_MDNS
@@ -2014,12 +2036,14 @@ spec:
       app.kubernetes.io/name: anvil
       app.kubernetes.io/instance: anvil
       app.kubernetes.io/component: storage
+      anvil.dev/group: default
   template:
     metadata:
       labels:
         app.kubernetes.io/name: anvil
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: storage
+        anvil.dev/group: default
         team: platform
     spec:
       serviceAccountName: anvil-storage
@@ -2103,9 +2127,10 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
+            # Not a name, for which the DNS would return the address of the former pod for up to a minute.
             - name: PUBLIC_GRPC_ADDR
-              value: $(POD_NAME).anvil-storage:50071
+              value: $(POD_IP):50071
             - name: ANVIL_STORAGE_DRIVES
               value: /drives/1,/drives/2,/drives/3,/drives/4
             - name: ANVIL_RECLAIM_DELAY

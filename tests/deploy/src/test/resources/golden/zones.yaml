@@ -468,6 +468,27 @@ spec:
     - { name: management, port: 20082, targetPort: management }
     - { name: gossip, port: 7443, targetPort: gossip, protocol: UDP }
 ---
+# Source: anvil/templates/membership/service.yaml
+# The other services register with any pod that is ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: anvil-membership-any
+  labels:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: membership
+    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/managed-by: Helm
+    helm.sh/chart: anvil-0.1.0
+spec:
+  selector:
+    app.kubernetes.io/name: anvil
+    app.kubernetes.io/instance: anvil
+    app.kubernetes.io/component: membership
+  ports:
+    - { name: grpc, port: 50081, targetPort: grpc }
+---
 # Source: anvil/templates/metadata/service.yaml
 # Headless, because gRPC clients keep their connections: they resolve all pods and balance the calls themselves.
 apiVersion: v1
@@ -507,7 +528,7 @@ metadata:
     anvil.dev/metrics: "true"
 spec:
   clusterIP: None
-  # Shards can be read from nodes that are not ready.
+  # Metrics are also collected from pods that are not ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: anvil
@@ -621,7 +642,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: PUBLIC_API_ADDR
               value: $(POD_IP):50051
             - name: ANVIL_S3_DOMAIN
@@ -790,7 +811,7 @@ spec:
             - name: METADATA_ADDRS
               value: anvil-metadata:50061
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: ANVIL_WORKER_CONCURRENCY
               value: "16"
           ports:
@@ -934,7 +955,7 @@ spec:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
             - name: ANVIL_DATABASE_POOL_SIZE
               value: "16"
             - name: ANVIL_SECRET_ENCRYPTION_KEY
@@ -1095,8 +1116,9 @@ spec:
               value: /data
             - name: CLUSTER_LISTEN_ADDR
               value: /ip4/0.0.0.0/udp/7443/quic-v1
+            # Peers remember this address, so a replaced pod finds them even while the DNS has their former ones.
             - name: PUBLIC_CLUSTER_ADDRS
-              value: /dns4/$(POD_NAME).anvil-membership.s3.svc/udp/7443/quic-v1
+              value: /ip4/$(POD_IP)/udp/7443/quic-v1
             - name: BOOTSTRAP_ADDRS
               value: /dns4/anvil-membership-0.anvil-membership.s3.svc/udp/7443/quic-v1,/dns4/anvil-membership-1.anvil-membership.s3.svc/udp/7443/quic-v1,/dns4/anvil-membership-2.anvil-membership.s3.svc/udp/7443/quic-v1
             - name: ENABLE_MDNS
@@ -1155,7 +1177,7 @@ spec:
   replicas: 2
   serviceName: anvil-storage
   podManagementPolicy: Parallel
-  # A rolling update would replace a pod of every zone at once, more than objects tolerate. Delete pods one by one.
+  # Rolling updates would stop a pod of every set at once. Delete them one by one (docs/operations/kubernetes.md).
   updateStrategy: { type: OnDelete }
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
@@ -1164,6 +1186,7 @@ spec:
       app.kubernetes.io/instance: anvil
       app.kubernetes.io/component: storage
       anvil.dev/zone: eu-west-1a
+      anvil.dev/group: default
   template:
     metadata:
       labels:
@@ -1171,6 +1194,7 @@ spec:
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: storage
         anvil.dev/zone: eu-west-1a
+        anvil.dev/group: default
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
@@ -1246,9 +1270,10 @@ spec:
             - name: ANVIL_ZONE
               value: eu-west-1a
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
+            # Not a name, for which the DNS would return the address of the former pod for up to a minute.
             - name: PUBLIC_GRPC_ADDR
-              value: $(POD_NAME).anvil-storage:50071
+              value: $(POD_IP):50071
             - name: ANVIL_STORAGE_DRIVES
               value: /drives/1,/drives/2
           ports:
@@ -1319,7 +1344,7 @@ spec:
   replicas: 2
   serviceName: anvil-storage
   podManagementPolicy: Parallel
-  # A rolling update would replace a pod of every zone at once, more than objects tolerate. Delete pods one by one.
+  # Rolling updates would stop a pod of every set at once. Delete them one by one (docs/operations/kubernetes.md).
   updateStrategy: { type: OnDelete }
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
@@ -1328,6 +1353,7 @@ spec:
       app.kubernetes.io/instance: anvil
       app.kubernetes.io/component: storage
       anvil.dev/zone: eu-west-1b
+      anvil.dev/group: default
   template:
     metadata:
       labels:
@@ -1335,6 +1361,7 @@ spec:
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: storage
         anvil.dev/zone: eu-west-1b
+        anvil.dev/group: default
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
@@ -1410,9 +1437,10 @@ spec:
             - name: ANVIL_ZONE
               value: eu-west-1b
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
+            # Not a name, for which the DNS would return the address of the former pod for up to a minute.
             - name: PUBLIC_GRPC_ADDR
-              value: $(POD_NAME).anvil-storage:50071
+              value: $(POD_IP):50071
             - name: ANVIL_STORAGE_DRIVES
               value: /drives/1,/drives/2
           ports:
@@ -1483,7 +1511,7 @@ spec:
   replicas: 2
   serviceName: anvil-storage
   podManagementPolicy: Parallel
-  # A rolling update would replace a pod of every zone at once, more than objects tolerate. Delete pods one by one.
+  # Rolling updates would stop a pod of every set at once. Delete them one by one (docs/operations/kubernetes.md).
   updateStrategy: { type: OnDelete }
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
@@ -1492,6 +1520,7 @@ spec:
       app.kubernetes.io/instance: anvil
       app.kubernetes.io/component: storage
       anvil.dev/zone: eu-west-1c
+      anvil.dev/group: default
   template:
     metadata:
       labels:
@@ -1499,6 +1528,7 @@ spec:
         app.kubernetes.io/instance: anvil
         app.kubernetes.io/component: storage
         anvil.dev/zone: eu-west-1c
+        anvil.dev/group: default
     spec:
       serviceAccountName: anvil-storage
       automountServiceAccountToken: false
@@ -1574,9 +1604,10 @@ spec:
             - name: ANVIL_ZONE
               value: eu-west-1c
             - name: MEMBERSHIP_ADDRS
-              value: anvil-membership-0.anvil-membership:50081,anvil-membership:50081
+              value: anvil-membership-any:50081
+            # Not a name, for which the DNS would return the address of the former pod for up to a minute.
             - name: PUBLIC_GRPC_ADDR
-              value: $(POD_NAME).anvil-storage:50071
+              value: $(POD_IP):50071
             - name: ANVIL_STORAGE_DRIVES
               value: /drives/1,/drives/2
           ports:

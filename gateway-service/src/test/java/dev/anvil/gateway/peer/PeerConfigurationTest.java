@@ -11,6 +11,7 @@ import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.database.PrimaryWait;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
@@ -43,6 +44,7 @@ final class PeerConfigurationTest {
                 .metadataChannel(
                         new ServiceChannelFactory(credential, local, Optional.empty()),
                         new MetadataSettings(alias.toString()),
+                        () -> ClusterView.EMPTY,
                         Optional.of(() -> 0),
                         new ExpectedCatalogue());
         try {

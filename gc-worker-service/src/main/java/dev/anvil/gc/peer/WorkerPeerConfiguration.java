@@ -68,9 +68,15 @@ class WorkerPeerConfiguration {
 
     @Bean(destroyMethod = "shutdownNow")
     ManagedChannel metadataChannel(
-            ServiceChannelFactory channels, WorkerCatalogueSettings settings, ExpectedCatalogue expected) {
-        return channels.open(
-                settings.hosts(), () -> ServiceChannelFactory.DEFAULT_DEADLINE, new CatalogueHeader(expected));
+            ServiceChannelFactory channels,
+            WorkerCatalogueSettings settings,
+            MembershipLink membership,
+            ExpectedCatalogue expected) {
+        return channels.openFollowing(
+                settings.hosts(),
+                () -> membership.current().metadataAddresses(),
+                () -> ServiceChannelFactory.DEFAULT_DEADLINE,
+                new CatalogueHeader(expected));
     }
 
     @Bean

@@ -93,14 +93,6 @@ final class ExpectedCatalogueTest {
                 1,
                 false,
                 List.of(new NodeView(
-                        NodeId.create(),
-                        NodeRole.STORAGE,
-                        address,
-                        "",
-                        NodeState.UP,
-                        Instant.EPOCH,
-                        drives,
-                        false,
-                        0))));
+                        NodeId.create(), NodeRole.STORAGE, address, "", NodeState.UP, Instant.EPOCH, drives, false))));
     }
 }

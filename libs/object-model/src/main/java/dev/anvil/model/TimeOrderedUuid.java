@@ -27,8 +27,12 @@ public final class TimeOrderedUuid {
         return Instant.ofEpochMilli(uuid.getMostSignificantBits() >>> 16);
     }
 
+    public static boolean isVersion7(UUID uuid) {
+        return uuid.version() == 7;
+    }
+
     static void requireVersion7(UUID uuid, String what) {
-        if (uuid.version() != 7) {
+        if (!isVersion7(uuid)) {
             throw new IllegalArgumentException(what + " is a UUID of version 7, not " + uuid);
         }
     }

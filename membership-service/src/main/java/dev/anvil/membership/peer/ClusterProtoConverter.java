@@ -43,7 +43,8 @@ public final class ClusterProtoConverter {
                 false,
                 0,
                 0,
-                message.getTaskProblems());
+                message.getTaskProblems(),
+                message.getStarting());
     }
 
     public static ClusterView view(
@@ -113,6 +114,7 @@ public final class ClusterProtoConverter {
                 .setMissingLinks(announcement.missingLinks())
                 .setRevision(announcement.revision())
                 .setTaskProblems(announcement.taskProblems())
+                .setStarting(announcement.starting())
                 .build();
     }
 
@@ -175,7 +177,8 @@ public final class ClusterProtoConverter {
                         node.getUnreachable(),
                         node.getMissingLinks(),
                         node.getRevision(),
-                        node.getTaskProblems()),
+                        node.getTaskProblems(),
+                        node.getStarting()),
                 MembershipProtoConverter.state(node.getState())
                         .orElseThrow(() -> new IllegalArgumentException("unknown state of a node")),
                 Instant.ofEpochMilli(node.getSinceMillis()));

@@ -77,7 +77,8 @@ class MembershipConfiguration {
                 false,
                 0,
                 0,
-                BackgroundTaskRegistry.problems()));
+                BackgroundTaskRegistry.problems(),
+                false));
     }
 
     @Bean

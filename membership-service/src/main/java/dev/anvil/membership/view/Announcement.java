@@ -18,6 +18,7 @@ import java.util.Set;
  * @param missingLinks how many of its neighbours that peer hears only through others
  * @param revision orders the lists of drives of a node: the Unix milliseconds at which that peer last saw a change
  * @param taskProblems describes the background tasks of its process that hang or keep failing; usually empty
+ * @param starting whether this storage node waits for the gateways to confirm its start
  */
 public record Announcement(
         NodeId node,
@@ -30,7 +31,8 @@ public record Announcement(
         boolean unreachable,
         int missingLinks,
         long revision,
-        String taskProblems) {
+        String taskProblems,
+        boolean starting) {
     /** A longer list is a mistake or an attack. */
     public static final int MAX_DRIVES = 1_000;
 
@@ -67,7 +69,7 @@ public record Announcement(
             List<DriveView> drives,
             String processNodeId,
             String name) {
-        this(node, role, address, zone, drives, processNodeId, name, false, 0, 0, "");
+        this(node, role, address, zone, drives, processNodeId, name, false, 0, 0, "", false);
     }
 
     Announcement withReachability(boolean nowUnreachable, int nowMissingLinks) {
@@ -84,7 +86,8 @@ public record Announcement(
                         nowUnreachable,
                         nowMissingLinks,
                         revision,
-                        taskProblems);
+                        taskProblems,
+                        starting);
     }
 
     /** Returns whether this is the node with the given id, or a service of the process with that id. */
@@ -113,12 +116,24 @@ public record Announcement(
                 unreachable,
                 missingLinks,
                 revision,
-                taskProblems);
+                taskProblems,
+                starting);
     }
 
     Announcement withRevision(long other) {
         return new Announcement(
-                node, role, address, zone, drives, processNodeId, name, unreachable, missingLinks, other, taskProblems);
+                node,
+                role,
+                address,
+                zone,
+                drives,
+                processNodeId,
+                name,
+                unreachable,
+                missingLinks,
+                other,
+                taskProblems,
+                starting);
     }
 
     /** Returns this announcement with a higher revision than the previous one, unless nothing has changed. */
@@ -138,6 +153,7 @@ public record Announcement(
                 || unreachable != other.unreachable
                 || missingLinks != other.missingLinks
                 || !taskProblems.equals(other.taskProblems)
+                || starting != other.starting
                 || drives.size() != other.drives.size()) {
             return false;
         }

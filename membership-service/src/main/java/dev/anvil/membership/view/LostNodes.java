@@ -35,6 +35,11 @@ final class LostNodes {
         return List.copyOf(nodes.values());
     }
 
+    boolean hasDrives() {
+        return nodes.values().stream()
+                .anyMatch(lost -> !lost.announcement().drives().isEmpty());
+    }
+
     /** Returns whether the node is listed with this announcement or a later one. */
     boolean contains(Announcement announcement) {
         NodeEntry known = nodes.get(announcement.node().toString());

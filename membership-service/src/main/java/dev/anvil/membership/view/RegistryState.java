@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   stream closed            → forgotten at once, since the node shut down; with drives: DOWN at once, since they still
  *                              count, so that the restart of a node does not reduce the redundancy of new objects
  *   absent after a restart   → with drives: LOST, since no peer may have seen it fail
+ *   replaced by a new node   → left out of the view, see {@link ReplacedDrives}
  * </pre>
  *
  * <p>A registration is the stream on which a node announces itself. If a node opens another stream from the same
@@ -46,6 +47,9 @@ final class RegistryState {
 
     /** How long after the start of this peer the nodes that it knew before may stay absent. */
     private static final Duration RETURN_WITHIN = Duration.ofSeconds(30);
+
+    /** How long the view says which drives a new node has replaced. Workers record that in the catalogue. */
+    private static final Duration REPLACEMENT_RETENTION = Duration.ofDays(1);
 
     private static final int SERVICES_PER_USAGE_INTERVAL = 200;
 
@@ -283,6 +287,7 @@ final class RegistryState {
     /** Advances the time. Must be called a few times per {@code suspectAfter}. */
     void tick(Instant now) {
         lost.removeObsolete(present(), now);
+        forgetReplacedDrives(now);
         limitTimesTo(now);
         updateMaintenance(now);
         boolean changed = removeSilentNodes(now);
@@ -301,6 +306,13 @@ final class RegistryState {
         boolean usageIsDue = usageChanged && !now.isBefore(publishedAt.plus(usageInterval()));
         if (changed || settled || usageIsDue) {
             incrementVersion(now);
+        }
+    }
+
+    /** Workers do not see these drives in the view, and so never report that they are unused. */
+    private void forgetReplacedDrives(Instant now) {
+        if (lost.hasDrives()) {
+            forgetDrives(new ReplacedDrives(allNodes()).replacedBefore(now.minus(REPLACEMENT_RETENTION)), now);
         }
     }
 
@@ -417,7 +429,7 @@ final class RegistryState {
         return announcement.withDrives(drives);
     }
 
-    MembershipView view() {
+    private List<NodeEntry> allNodes() {
         TreeMap<String, NodeEntry> byNode = new TreeMap<>();
         for (NodeEntry entry : localNodes()) {
             boolean showJoining = joining && entry.state() == NodeState.UP;
@@ -431,13 +443,17 @@ final class RegistryState {
         for (NodeEntry lostNode : lost.all()) {
             byNode.putIfAbsent(lostNode.announcement().node().toString(), lostNode);
         }
-        Set<DriveId> draining = new HashSet<>();
+        return DuplicateDriveResolver.withUniqueDrives(List.copyOf(byNode.values()));
+    }
 
-        List<NodeEntry> nodes = DuplicateDriveResolver.withUniqueDrives(List.copyOf(byNode.values())).stream()
-                .filter(RegistryState::isListed)
-                .map(entry -> applyIntents(entry, draining))
-                .filter(RegistryState::isListed)
-                .toList();
+    MembershipView view() {
+        Set<DriveId> draining = new HashSet<>();
+        List<NodeEntry> nodes = new ReplacedDrives(allNodes())
+                .applied().stream()
+                        .filter(RegistryState::isListed)
+                        .map(entry -> applyIntents(entry, draining))
+                        .filter(RegistryState::isListed)
+                        .toList();
         Set<DriveId> givenUp = intents.values().stream()
                 .flatMap(intent -> intent.drives().stream())
                 .collect(Collectors.toSet());

@@ -6,7 +6,10 @@ import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,12 +52,17 @@ public final class CatalogueCopiesReader {
 
     private static final String BACKUP = """
             select b.started, coalesce(b.place, '') as place, coalesce(s.failure, '') as failure,
-                   coalesce(b.finished + s.every, s.scheduled) < now() - s.every as overdue,
-                   are_all_backups_incomplete() as all_incomplete, s.every is not null as scheduled
+                   coalesce(b.finished + e.every, e.scheduled) < now() - e.every as overdue,
+                   are_all_backups_incomplete() as all_incomplete, e.every is not null as scheduled
             from backup_status s
+            cross join lateral (
+                select coalesce(s.every, nullif(:seconds, 0) * interval '1 second') as every,
+                       coalesce(s.scheduled, cast(:started as timestamptz)) as scheduled) e
             left join (select * from backup where finished is not null order by number desc limit 1) b on true""";
 
     private final Map<Schema, DataSource> databases;
+    private final Duration backupInterval;
+    private final Instant started;
 
     /** @param started distinguishes servers that are behind the same address */
     private record Database(
@@ -70,6 +78,16 @@ public final class CatalogueCopiesReader {
     private record Replication(Standby standby, String slot, long clockDifferenceSeconds) {}
 
     public CatalogueCopiesReader(Map<Schema, ? extends DataSource> databases) {
+        this(databases, Duration.ZERO, Instant.EPOCH);
+    }
+
+    /**
+     * @param backupInterval how often a scheduler outside of Anvil creates backups; zero if there is none
+     * @param started from when the first of them is expected
+     */
+    CatalogueCopiesReader(Map<Schema, ? extends DataSource> databases, Duration backupInterval, Instant started) {
+        this.backupInterval = backupInterval;
+        this.started = started;
         this.databases = new LinkedHashMap<>(databases);
     }
 
@@ -200,13 +218,15 @@ public final class CatalogueCopiesReader {
         return member.required("leaving").asBoolean() ? Standby.Role.LEAVING : Standby.Role.VOTER;
     }
 
-    private static LastBackup lastBackup(DataSource regional) {
+    private LastBackup lastBackup(DataSource regional) {
         return JdbcClient.create(regional)
                 .sql(BACKUP)
+                .param("seconds", backupInterval.toSeconds())
+                .param("started", started.atOffset(ZoneOffset.UTC))
                 .query((row, _) -> {
-                    OffsetDateTime started = row.getObject("started", OffsetDateTime.class);
+                    OffsetDateTime time = row.getObject("started", OffsetDateTime.class);
                     return new LastBackup(
-                            started == null ? null : started.toInstant(),
+                            time == null ? null : time.toInstant(),
                             row.getString("place"),
                             row.getBoolean("overdue"),
                             row.getString("failure"),

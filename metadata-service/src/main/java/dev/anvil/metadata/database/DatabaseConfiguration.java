@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
-@EnableConfigurationProperties(DatabaseSettings.class)
+@EnableConfigurationProperties({DatabaseSettings.class, ExpectedBackupSettings.class})
 class DatabaseConfiguration {
     @Bean
     PostgresPoolFactory postgresPool(
@@ -41,8 +41,11 @@ class DatabaseConfiguration {
 
     @Bean
     CatalogueCopiesReader catalogueCopiesReader(
-            @Global ObjectProvider<FailFastDataSource> global, @Regional ObjectProvider<FailFastDataSource> regional) {
-        return new CatalogueCopiesReader(bySchema(global, regional));
+            @Global ObjectProvider<FailFastDataSource> global,
+            @Regional ObjectProvider<FailFastDataSource> regional,
+            ExpectedBackupSettings backups,
+            InstantSource clock) {
+        return new CatalogueCopiesReader(bySchema(global, regional), backups.interval(), clock.instant());
     }
 
     private static Map<Schema, FailFastDataSource> bySchema(

@@ -19,8 +19,8 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 import org.springframework.stereotype.Component;
 
 /**
- * Registers this service with membership, so that operators see it among the nodes. No request depends on it, because
- * callers have {@code METADATA_ADDRS}. The service is therefore also ready without membership.
+ * Registers this service with membership, so that operators see it among the nodes and callers find it sooner than by
+ * the DNS. Callers also have {@code METADATA_ADDRS}, so the service is ready without membership.
  */
 @Component
 @EnableConfigurationProperties(RegistrationSettings.class)

@@ -65,6 +65,26 @@ class CatalogueCopiesReaderIT {
     }
 
     @Test
+    void backupsOfAnOutsideSchedulerAreOverdueEvenIfItNeverRuns() {
+        DataSource database = TestPostgres.migrated(Schema.REGIONAL).dataSource();
+        Map<Schema, DataSource> databases = Map.of(Schema.REGIONAL, database);
+        Duration daily = Duration.ofDays(1);
+        assertThat(new CatalogueCopiesReader(databases, daily, Instant.now())
+                        .read()
+                        .backup())
+                .isEqualTo(new LastBackup(null, "", false, "", false, true));
+
+        CatalogueCopiesReader later =
+                new CatalogueCopiesReader(databases, daily, Instant.now().minus(Duration.ofHours(25)));
+        assertThat(later.read().backup().overdue()).isTrue();
+
+        JdbcClient.create(database)
+                .sql("insert into backup (name, place, started, finished) values ('a', '/done', now(), now())")
+                .update();
+        assertThat(later.read().backup().overdue()).isFalse();
+    }
+
+    @Test
     void reportsTheLastFinishedBackupAndWhetherTheNextIsLate() {
         DataSource database = TestPostgres.migrated(Schema.REGIONAL).dataSource();
         JdbcClient jdbc = JdbcClient.create(database);

@@ -39,6 +39,7 @@ import dev.anvil.standalone.rotation.AdminKeyWatcher;
 import dev.anvil.standalone.rotation.rpc.RotationGrpcService;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.storage.drive.RolloutGate;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.InstantSource;
@@ -119,8 +120,12 @@ record ServiceBeans(
 
     /** A node that is behind can serve clients, so only the health group {@code rollout} fails for it. */
     private Health caughtUp() {
-        boolean done =
-                services.firstStartProblem().isEmpty() && databases.await().hasCaughtUp();
+        boolean done = services.firstStartProblem().isEmpty()
+                && databases.await().hasCaughtUp()
+                && services.find(STORAGE)
+                        .map(storage ->
+                                storage.context().getBean(RolloutGate.class).isOpen())
+                        .orElse(true);
         return (done ? Health.up() : Health.unknown()).build();
     }
 

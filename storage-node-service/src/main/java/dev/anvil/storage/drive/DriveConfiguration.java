@@ -2,11 +2,13 @@ package dev.anvil.storage.drive;
 
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.AnnouncementSource;
+import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.disk.RunBuffers;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -43,11 +45,30 @@ class DriveConfiguration {
         return opener.openAll();
     }
 
+    @Bean
+    RolloutGate rolloutGateHealthIndicator(
+            StorageSettings settings,
+            LocalDrives drives,
+            Environment environment,
+            ObjectProvider<MembershipLink> link) {
+        RolloutGate.Mode mode;
+        if (settings.dataFolder().isPresent()) {
+            mode = settings.publicAddress().isBlank() ? RolloutGate.Mode.ALONE : RolloutGate.Mode.WITH_GATEWAY;
+        } else {
+            boolean hasPeers = !environment
+                    .getProperty("anvil.membership-link.addresses", "")
+                    .isBlank();
+            mode = hasPeers ? RolloutGate.Mode.STORAGE_ONLY : RolloutGate.Mode.ALONE;
+        }
+        // The link is looked up late, because its announcements need the gate.
+        return new RolloutGate(drives.node(), mode, () -> link.getObject().current());
+    }
+
     /** The service also works without membership, for clients that know its address. */
     @Bean
     @ConditionalOnExpression("!'${anvil.membership-link.addresses:}'.isBlank()")
     AnnouncementSource storageNodeAnnouncementSource(
-            StorageSettings settings, Environment environment, LocalDrives drives) {
+            StorageSettings settings, Environment environment, LocalDrives drives, RolloutGate gate) {
         String boundHost = environment.getProperty("spring.grpc.server.address", "");
         AdvertisedAddressResolver.requireReachableFrom(
                 AdvertisedAddressResolver.of(settings.publicAddress(), boundHost, 0)
@@ -60,6 +81,6 @@ class DriveConfiguration {
                         .map(HostPort::host)
                         .toList(),
                 "set ANVIL_STORAGE_BIND and PUBLIC_GRPC_ADDR to addresses of this machine, or unset them");
-        return new StorageNodeAnnouncementSource(settings, boundHost, drives);
+        return new StorageNodeAnnouncementSource(settings, boundHost, drives, gate::isOpen);
     }
 }

@@ -4,6 +4,7 @@ import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.TimeOrderedUuid;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.Drive;
@@ -120,12 +121,13 @@ final class DriveOpener implements AutoCloseable {
         } else {
             claims.addAll(claimAll(missingFolders, drives));
         }
-        // The first drive with a superblock determines the id of the node. If there is none, this is a new node.
+        // The first drive with a superblock determines the id of the node. If there is none, this is a new node,
+        // and the time in its id tells membership whether it can be the replacement of another.
         NodeId node = claims.stream()
                 .flatMap(claim -> claim.superblock().stream())
                 .map(Superblock::node)
                 .findFirst()
-                .orElseGet(NodeId::create);
+                .orElseGet(() -> new NodeId(TimeOrderedUuid.create(clock.instant())));
         knownDrives = KnownFolders.readFrom(claims.stream()
                 .filter(claim -> claim.isOf(node))
                 .map(Claim::folder)

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +26,15 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
     private final StorageSettings settings;
     private final String boundHost;
     private final LocalDrives drives;
+    private final BooleanSupplier hasStarted;
     private volatile @Nullable HostPort address;
 
-    StorageNodeAnnouncementSource(StorageSettings settings, String boundHost, LocalDrives drives) {
+    StorageNodeAnnouncementSource(
+            StorageSettings settings, String boundHost, LocalDrives drives, BooleanSupplier hasStarted) {
         this.settings = settings;
         this.boundHost = boundHost;
         this.drives = drives;
+        this.hasStarted = hasStarted;
     }
 
     @Override
@@ -58,7 +62,8 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
                 .map(drive -> view(drive.getKey(), drive.getValue(), disks))
                 .sorted(Comparator.comparing(view -> !view.readable()))
                 .toList();
-        return Optional.of(new NodeAnnouncement(drives.node(), NodeRole.STORAGE, known, settings.zone(), views));
+        return Optional.of(new NodeAnnouncement(
+                drives.node(), NodeRole.STORAGE, known, settings.zone(), views, !hasStarted.getAsBoolean()));
     }
 
     DriveView view(DriveId id, LocalDrive drive, List<Disk> disks) {

@@ -1,21 +1,26 @@
 package dev.anvil.storage.rpc;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardSummary;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.UrgencyHeader;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
 import dev.anvil.runtime.memory.DirectBufferPool;
 import dev.anvil.storage.drive.DriveChanges;
 import dev.anvil.storage.drive.LocalDrive;
 import dev.anvil.storage.drive.LocalDrives;
+import dev.anvil.storage.drive.RolloutGate;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.SealedShard;
 import dev.anvil.storage.v1.CheckShardsRequest;
 import dev.anvil.storage.v1.CheckShardsResponse;
 import dev.anvil.storage.v1.CloseDriveRequest;
+import dev.anvil.storage.v1.ConfirmStartRequest;
+import dev.anvil.storage.v1.ConfirmStartResponse;
 import dev.anvil.storage.v1.DeleteShardsRequest;
 import dev.anvil.storage.v1.DeleteShardsResponse;
 import dev.anvil.storage.v1.DeletionReason;
@@ -67,6 +72,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private final SmallReadStreams smallReads;
     private final UnsentUnits unsent;
     private final DirectBufferPool buffers;
+    private final RolloutGate gate;
 
     ShardService(
             LocalDrives drives,
@@ -74,13 +80,15 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             WriteStreams writes,
             SmallReadStreams smallReads,
             UnsentUnits unsent,
-            DirectBufferPool buffers) {
+            DirectBufferPool buffers,
+            RolloutGate gate) {
         this.drives = drives;
         this.changes = changes;
         this.writes = writes;
         this.smallReads = smallReads;
         this.unsent = unsent;
         this.buffers = buffers;
+        this.gate = gate;
     }
 
     @Override
@@ -250,6 +258,23 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                 .addAllDrives(drives.all().stream().map(ShardService::statusOf).toList())
                 .build());
         out.onCompleted();
+    }
+
+    @Override
+    public void confirmStart(ConfirmStartRequest request, StreamObserver<ConfirmStartResponse> out) {
+        handle(out, () -> {
+            NodeId gateway = RequestArguments.read(request.getGatewayId(), NodeId::parse);
+            boolean checksObjects = request.getNodeId().equals(drives.node().toString())
+                    && !gate.isOpen()
+                    && gate.confirmReach(gateway);
+            if (checksObjects && request.hasObstacle()) {
+                gate.reportObstacle(request.getObstacle());
+            }
+            out.onNext(ConfirmStartResponse.newBuilder()
+                    .setAsksForObstacle(checksObjects)
+                    .build());
+            out.onCompleted();
+        });
     }
 
     @Override

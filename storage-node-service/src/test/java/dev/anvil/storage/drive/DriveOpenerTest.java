@@ -25,7 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -354,9 +354,10 @@ class DriveOpenerTest {
 
     @Test
     void unexpectedErrorOfOneDriveDoesNotStopTheNode() {
-        AtomicBoolean thrown = new AtomicBoolean();
+        AtomicInteger calls = new AtomicInteger();
         InstantSource clock = () -> {
-            if (thrown.compareAndSet(false, true)) {
+            // The first call is for the id of the node.
+            if (calls.incrementAndGet() == 2) {
                 throw new IllegalStateException("injected");
             }
             return Instant.now();

@@ -85,7 +85,7 @@ class DriveReopenerTest {
         changes = new DriveChanges(
                 drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.of(() -> view));
         reopener = new DriveReopener(drives, changes, () -> now);
-        announcements = new StorageNodeAnnouncementSource(settings, "", drives);
+        announcements = new StorageNodeAnnouncementSource(settings, "", drives, () -> true);
     }
 
     /** Can let the scrub of a drive hang, or a rebuild after some slow steps, as a broken disk would. */

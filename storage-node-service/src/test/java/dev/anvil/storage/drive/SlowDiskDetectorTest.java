@@ -119,7 +119,7 @@ class SlowDiskDetectorTest {
     }
 
     private NodeView announcementOf(LocalDrives node) {
-        StorageNodeAnnouncementSource source = new StorageNodeAnnouncementSource(settings, "", node);
+        StorageNodeAnnouncementSource source = new StorageNodeAnnouncementSource(settings, "", node, () -> true);
         List<DriveView> views = node.open().stream()
                 .map(open -> source.view(open.id(), open, List.of()))
                 .toList();

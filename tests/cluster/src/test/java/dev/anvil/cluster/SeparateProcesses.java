@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Runs each service in a separate process, with one PostgreSQL. One storage node has all six drives. */
+/** Runs each service in a separate process, with one PostgreSQL. By default, one storage node has all six drives. */
 final class SeparateProcesses implements Suite {
     private static final String REGION = "local-1";
     private static final Keys ADMINISTRATOR = new Keys("ANVILADMIN0000000001", "fedcba9876543210".repeat(4));
@@ -32,12 +33,12 @@ final class SeparateProcesses implements Suite {
         this.services = services;
     }
 
-    /** @param twice the services with two replicas */
-    static SeparateProcesses start(Path folder, Map<String, String> settings, ServiceKind... twice) {
+    /** @param more each adds a replica of a service */
+    static SeparateProcesses start(Path folder, Map<String, String> settings, ServiceKind... more) {
         try {
             Files.createDirectories(folder);
             EmbeddedPostgres postgres = ClusterDatabases.start();
-            SeparateProcesses suite = new SeparateProcesses(postgres, services(folder, List.of(twice)));
+            SeparateProcesses suite = new SeparateProcesses(postgres, services(folder, List.of(more)));
             Map<String, String> environment = suite.environment();
             suite.services.forEach(service -> service.set(environment).set(settings));
             suite.start();
@@ -49,12 +50,12 @@ final class SeparateProcesses implements Suite {
         }
     }
 
-    private static List<ServiceProcess> services(Path folder, List<ServiceKind> twice) {
-        int max = 2 * ServiceKind.values().length;
+    private static List<ServiceProcess> services(Path folder, List<ServiceKind> more) {
+        int max = ServiceKind.values().length + more.size();
         int port = FreePorts.consecutive(max * ServiceKind.Ports.COUNT);
         List<ServiceProcess> services = new ArrayList<>();
         for (ServiceKind kind : ServiceKind.values()) {
-            for (int number = 1; number <= (twice.contains(kind) ? 2 : 1); number++) {
+            for (int number = 1; number <= 1 + Collections.frequency(more, kind); number++) {
                 services.add(new ServiceProcess(kind, number, new ServiceKind.Ports(port), folder));
                 port += ServiceKind.Ports.COUNT;
             }

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +93,15 @@ final class ServiceProcess {
     /** Returns the health of the service. Empty if it is not healthy or does not answer. */
     String health() {
         return ask(ports.managementUrl() + "/actuator/health").orElse("");
+    }
+
+    /** Returns what the readiness probe of the chart says about a storage node. */
+    boolean letsTheRolloutContinue() {
+        return ask(ports.managementUrl() + "/actuator/health/rollout").isPresent();
+    }
+
+    String variable(String variable) {
+        return Objects.requireNonNull(environment.get(variable));
     }
 
     private static Optional<String> ask(String url) {

@@ -228,7 +228,7 @@ class PodsIT {
 
     private static String nodeId(String nodes, int storageNode) {
         return nodes.lines()
-                .filter(line -> line.contains(" anvil-storage-" + storageNode + "."))
+                .filter(line -> line.contains(" anvil-storage-" + storageNode + " "))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(nodes));

@@ -146,6 +146,25 @@ class WorkloadValuesTest {
         });
     }
 
+    @Test
+    void aGroupOfStorageNodesHasItsOwnDisksAndRestartsNoOtherPod() {
+        Map<String, PodTemplateSpec> before = pods(Chart.renderWith("storage.nodeSelector.disks=local"));
+        Map<String, PodTemplateSpec> after = pods(Chart.renderWith(
+                "storage.nodeSelector.disks=local",
+                "storage.groups[0].name=large",
+                "storage.groups[0].replicas=3",
+                "storage.groups[0].drives.count=2",
+                "storage.groups[0].drives.size=8Ti",
+                "storage.groups[0].nodeSelector.pool=large"));
+
+        assertThat(after).containsAllEntriesOf(before).hasEntrySatisfying("anvil-storage-large", pod -> {
+            assertThat(pod.getSpec().getNodeSelector()).isEqualTo(Map.of("disks", "local", "pool", "large"));
+            assertThat(container(pod).getVolumeMounts())
+                    .extracting(mount -> mount.getMountPath())
+                    .contains("/drives/1", "/drives/2");
+        });
+    }
+
     @ParameterizedTest
     @CsvSource({
         "gateway.replicas=9, anvil-gateway",

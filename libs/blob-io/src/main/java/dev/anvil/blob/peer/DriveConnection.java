@@ -107,14 +107,26 @@ final class DriveConnection {
     /** Makes a call that waits for no disk. A node that is starting counts as silent. */
     boolean isNodeSilent() {
         try {
-            var _ = ShardServiceGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(PROBE_TIMEOUT)
-                    .describeDrives(DescribeDrivesRequest.getDefaultInstance());
+            var _ = node().describeDrives(DescribeDrivesRequest.getDefaultInstance());
             return false;
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();
             return !channel.isShutdown() && (code == Status.Code.DEADLINE_EXCEEDED || code == Status.Code.UNAVAILABLE);
         }
+    }
+
+    /** Connects now, and forgets the failures from before the node's start. Returns whether the node has answered. */
+    boolean reconnect() {
+        resetBackoff();
+        boolean answered = !isNodeSilent();
+        if (answered) {
+            resetFailures();
+        }
+        return answered;
+    }
+
+    ShardServiceGrpc.ShardServiceBlockingStub node() {
+        return ShardServiceGrpc.newBlockingStub(channel).withDeadlineAfter(PROBE_TIMEOUT);
     }
 
     void resetFailures() {

@@ -16,7 +16,9 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.storage.v1.ShardServiceGrpc.ShardServiceBlockingStub;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -131,6 +133,20 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
         if (known != null) {
             known.resetFailures();
         }
+    }
+
+    /**
+     * Connects to all drives of a node that has just started, so that the next request can use them.
+     *
+     * @return stubs for calls to the node, each with a short deadline; empty if a drive was not reached
+     */
+    public Optional<Supplier<ShardServiceBlockingStub>> connect(NodeView node) {
+        List<DriveConnection> connections = node.drives().stream()
+                .flatMap(drive -> addresses.addressOf(drive.id()).map(address -> link(drive.id(), address)).stream())
+                .toList();
+        return !connections.isEmpty() && connections.stream().allMatch(DriveConnection::reconnect)
+                ? Optional.of(connections.getFirst()::node)
+                : Optional.empty();
     }
 
     @Override

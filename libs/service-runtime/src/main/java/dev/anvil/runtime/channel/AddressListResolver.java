@@ -84,7 +84,7 @@ final class AddressListResolver extends NameResolver {
                         groups.isEmpty()
                                 ? StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(
                                         "cannot resolve any address of " + addresses))
-                                : StatusOr.fromValue(groups))
+                                : StatusOr.fromValue(groups.stream().distinct().toList()))
                 .build();
     }
 

@@ -99,6 +99,26 @@ public final class ServiceChannelFactory {
                         overNetwork(addresses, interceptors).executor(callbacks).build()));
     }
 
+    /**
+     * Opens a channel to the instances of a service. If they are given by a host name, it also uses those that have
+     * registered: the DNS may keep the addresses of former pods until a rolling update has replaced them all.
+     */
+    public ManagedChannel openFollowing(
+            List<HostPort> addresses,
+            Supplier<Stream<HostPort>> registered,
+            Supplier<Duration> deadline,
+            ClientInterceptor... more) {
+        if (addresses.stream().noneMatch(address -> address.hasHostName() && !isLocal(address) && !isAlias(address))) {
+            return open(addresses, deadline, more);
+        }
+        Supplier<List<HostPort>> all = () -> Stream.concat(addresses.stream(), registered.get())
+                .limit(MAX_ADDRESSES)
+                .toList();
+        return ReconnectBackoffLimiter.watch(overNetwork(addresses, Optional.of(all), interceptors(deadline, more))
+                .executor(callbacks)
+                .build());
+    }
+
     /** Opens a channel for streams that transfer data. Callbacks run on the event loop and must not block. */
     public ManagedChannel openForData(HostPort address) {
         ClientInterceptor[] interceptors = interceptors(() -> DEFAULT_DEADLINE);
@@ -155,6 +175,12 @@ public final class ServiceChannelFactory {
     }
 
     private NettyChannelBuilder overNetwork(List<HostPort> addresses, ClientInterceptor[] interceptors) {
+        return overNetwork(addresses, Optional.empty(), interceptors);
+    }
+
+    /** @param current replaces the addresses, and may change */
+    private NettyChannelBuilder overNetwork(
+            List<HostPort> addresses, Optional<Supplier<List<HostPort>>> current, ClientInterceptor[] interceptors) {
         if (addresses.isEmpty() || addresses.size() > MAX_ADDRESSES) {
             throw new IllegalArgumentException(
                     "a channel has 1 to " + MAX_ADDRESSES + " addresses, not " + addresses.size());
@@ -162,11 +188,12 @@ public final class ServiceChannelFactory {
         ChannelCredentials credentials = BulkTransferTuner.addTo(
                 tls.map(ClusterTls::clientCredentials).orElseGet(InsecureChannelCredentials::create));
         Optional<Supplier<List<HostPort>>> alias = inProcess.findAlias(addresses.getFirst());
-        NettyChannelBuilder builder = addresses.size() == 1 && alias.isEmpty()
+        Optional<Supplier<List<HostPort>>> changing = alias.or(() -> current);
+        NettyChannelBuilder builder = addresses.size() == 1 && changing.isEmpty()
                 ? NettyChannelBuilder.forAddress(
                         addresses.getFirst().host(), addresses.getFirst().port(), credentials)
                 : NettyChannelBuilder.forTarget("anvil:///services", credentials)
-                        .nameResolverFactory(new AddressListResolver.Factory(alias.orElse(() -> addresses)));
+                        .nameResolverFactory(new AddressListResolver.Factory(changing.orElse(() -> addresses)));
         if (tls.isPresent()) {
             builder.overrideAuthority(ClusterTls.NAME);
         }

@@ -2,6 +2,7 @@ package dev.anvil.runtime.membership;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -117,6 +118,10 @@ public record ClusterView(
     /** Returns the nodes with this role that are up. */
     public Stream<NodeView> up(NodeRole role) {
         return nodes.stream().filter(node -> node.role() == role && node.state() == NodeState.UP);
+    }
+
+    public Stream<HostPort> metadataAddresses() {
+        return up(NodeRole.METADATA).map(NodeView::address);
     }
 
     private static NodeView healthier(NodeView first, NodeView second) {

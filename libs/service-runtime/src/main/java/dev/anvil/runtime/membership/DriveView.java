@@ -51,7 +51,7 @@ public record DriveView(
      * of every heartbeat.
      *
      * @param problem why the drive is not writable, how far it has loaded, or the warnings of a drive that works
-     * @param replaced the drive that was in this folder until the last start of the node
+     * @param replaced the drive that was in this folder until the last start of the node, or on its predecessor
      * @param loading whether the drive makes progress in loading or rebuilding its index, after which it is readable
      * @param catalogue the catalogue that the drive belongs to; empty if it is unused or cannot be read
      */
@@ -146,6 +146,28 @@ public record DriveView(
     public DriveView asReadOnly() {
         return new DriveView(
                 id, capacityBytes, usedBytes, false, readable, diskId, space, details, latencyMicros, slow, rotating);
+    }
+
+    public DriveView replacing(DriveId former) {
+        Details changed = new Details(
+                details.folder,
+                details.device,
+                details.problem,
+                Optional.of(former),
+                details.loading,
+                details.catalogue);
+        return new DriveView(
+                id,
+                capacityBytes,
+                usedBytes,
+                writable,
+                readable,
+                diskId,
+                space,
+                changed,
+                latencyMicros,
+                slow,
+                rotating);
     }
 
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */

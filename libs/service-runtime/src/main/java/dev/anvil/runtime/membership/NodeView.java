@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param unreachable whether other peers have tested the address of this storage node, and none reached it
  * @param missingLinks the number of peers that its membership peer hears only through others
+ * @param starting whether this storage node waits for the gateways to confirm its start
  */
 public record NodeView(
         NodeId id,
@@ -20,7 +21,8 @@ public record NodeView(
         Instant since,
         List<DriveView> drives,
         boolean unreachable,
-        int missingLinks) {
+        int missingLinks,
+        boolean starting) {
     public NodeView {
         drives = List.copyOf(drives);
     }
@@ -34,6 +36,6 @@ public record NodeView(
             Instant since,
             List<DriveView> drives,
             boolean unreachable) {
-        this(id, role, address, zone, state, since, drives, unreachable, 0);
+        this(id, role, address, zone, state, since, drives, unreachable, 0, false);
     }
 }

@@ -36,6 +36,7 @@ public final class MembershipProtoConverter {
                 .setProcessNodeId(processNodeId)
                 .setName(nodeName)
                 .setTaskProblems(BackgroundTaskRegistry.problems())
+                .setStarting(self.starting())
                 .addAllDrives(self.drives().stream()
                         .map(MembershipProtoConverter::drive)
                         .toList())
@@ -102,7 +103,8 @@ public final class MembershipProtoConverter {
                         Instant.ofEpochMilli(node.getSinceMillis()),
                         drives,
                         node.getUnreachable(),
-                        node.getMissingLinks()));
+                        node.getMissingLinks(),
+                        node.getStarting()));
     }
 
     public static Drive drive(DriveView drive) {
