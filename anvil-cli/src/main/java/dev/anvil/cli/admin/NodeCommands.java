@@ -299,7 +299,7 @@ final class NodeCommands {
                 _ -> request.getSeconds() == 0
                         ? "the maintenance of node " + node + " has ended"
                         : "node " + node + " is in maintenance for " + HumanDurationFormat.format(duration)
-                                + ". Run `anvil status --can-stop` there before you stop it.");
+                                + ". Run `anvil status --can-stop` before you stop it.");
     }
 
     @Command(name = "activate", description = "Return a drained node to service.")

@@ -3,6 +3,7 @@ package dev.anvil.cli.connection;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EphemeralFolders;
 import io.grpc.Status;
 import java.net.URI;
@@ -46,6 +47,16 @@ public final class ConnectionOptions {
         ConnectionOptions connection = new ConnectionOptions();
         connection.data = data;
         return connection;
+    }
+
+    /** Returns the data folder that the options stand for, or empty if they stand for a server that is elsewhere. */
+    public Optional<DataFolder> localFolder() {
+        return search().localFolder(data, profile, endpoint).map(DataFolder::new);
+    }
+
+    /** Returns the address of the gateway. */
+    public URI url() {
+        return settings().url();
     }
 
     public GatewayConnection open() {

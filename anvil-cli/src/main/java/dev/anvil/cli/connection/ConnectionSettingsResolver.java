@@ -69,6 +69,25 @@ final class ConnectionSettingsResolver {
                 .filter(secret -> !secret.isEmpty());
     }
 
+    /**
+     * An instance on this machine can say more than its API, for example that it is stopped. It is therefore preferred
+     * to the default profile, and to an environment that only repeats its {@code anvil.env}.
+     */
+    Optional<Path> localFolder(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
+        if (data != null || profile != null || endpoint != null) {
+            return Optional.ofNullable(data);
+        }
+        String address = environment.getOrDefault(InstanceVariables.ENDPOINT, "");
+        boolean isLocal = address.isBlank()
+                ? Files.isDirectory(defaultData)
+                        || Profiles.of(environment).find(Profiles.DEFAULT).isEmpty()
+                : readInstance(defaultData)
+                        .flatMap(instance -> instance.get(InstanceVariables.ENDPOINT))
+                        .filter(address::equals)
+                        .isPresent();
+        return isLocal ? Optional.of(defaultData) : Optional.empty();
+    }
+
     private EnvFile source(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
         if (data != null) {
             return readInstance(data).orElseThrow(() -> notRunning(data));

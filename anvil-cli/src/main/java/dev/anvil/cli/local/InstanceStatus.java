@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an instance on this machine.
+ * The state of a store, and of the instance on this machine if it was asked through one.
  *
+ * @param data the data folder; empty, like the other facts about the process, if the gateway runs elsewhere
  * @param findings those of the whole store
  * @param warnings what the services of this process report about themselves
  */
@@ -124,14 +125,19 @@ record InstanceStatus(
         return check && !isFine ? NEEDS_ATTENTION : 0;
     }
 
+    boolean isLocal() {
+        return !data.isEmpty();
+    }
+
     private boolean knowsRedundancy() {
         return redundancy != null && redundancy.state() != RedundancyReport.State.COUNTING;
     }
 
     /** Begins with the verdict. Services, nodes and drives that are up are only listed if it is verbose. */
     String text(boolean verbose) {
-        String verdict = "anvil in " + data + " is " + verdict() + "\n" + problems();
-        if (services.isEmpty()) {
+        String verdict =
+                "anvil " + (isLocal() ? "in " + data : "at " + endpoint) + " is " + verdict() + "\n" + problems();
+        if (isLocal() ? services.isEmpty() : nodes.isEmpty()) {
             return verdict;
         }
         List<Table> tables = new ArrayList<>(
@@ -148,7 +154,7 @@ record InstanceStatus(
 
     private String verdict() {
         if (!state.equals(InstanceStatusReader.READY)) {
-            return state + (running ? " (process " + pid + ")" : "");
+            return state + (running && isLocal() ? " (process " + pid + ")" : "");
         }
         if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.OBJECTS_UNREADABLE)) {
             return "running, but some objects cannot be read";
@@ -185,10 +191,12 @@ record InstanceStatus(
     }
 
     private Table summary(boolean verbose) {
-        Table summary = new Table("nodes", nodes.isEmpty() ? "unknown" : nodeCounts());
+        Table summary = NodeInfo.areSeparateServices(nodes)
+                ? new Table("services", serviceCounts())
+                : new Table("nodes", nodes.isEmpty() ? "unknown" : counts(nodes));
         addSpace(summary, verbose);
         if (redundancy == null) {
-            summary.row("redundancy", "unknown, because no gateway of this node can be asked");
+            summary.row("redundancy", isLocal() ? "unknown, because no gateway of this node can be asked" : "unknown");
         } else {
             RedundancyFormatter.addRows(redundancy, summary);
         }
@@ -196,11 +204,11 @@ record InstanceStatus(
             summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
             RebalancingProgressFormatter.oldShards(rebalancing).ifPresent(note -> summary.row("note", note));
         }
-        if (!endpoint.isEmpty()) {
+        if (isLocal() && !endpoint.isEmpty()) {
             summary.row("S3 endpoint", s3Endpoint).row("API endpoint", endpoint);
         }
         summary.row("region", region);
-        if (verbose) {
+        if (verbose && isLocal()) {
             summary.row("management", management)
                     .row("cluster", cluster)
                     .row("process", pid)
@@ -262,7 +270,18 @@ record InstanceStatus(
         return table;
     }
 
-    private String nodeCounts() {
+    private String serviceCounts() {
+        return NodeInfo.ROLES.stream()
+                .map(role -> {
+                    List<NodeInfo> instances = nodes.stream()
+                            .filter(node -> node.roles().contains(role))
+                            .toList();
+                    return role + " " + (instances.isEmpty() ? "none" : counts(instances));
+                })
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String counts(List<NodeInfo> nodes) {
         return NodeInfo.counts(nodes).entrySet().stream()
                 .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));

@@ -1,13 +1,6 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.admin.v1.ClusterView;
-import dev.anvil.admin.v1.GetRebalancingRequest;
-import dev.anvil.admin.v1.GetRedundancyRequest;
-import dev.anvil.admin.v1.GetSpaceRequest;
-import dev.anvil.admin.v1.GetViewRequest;
-import dev.anvil.admin.v1.ListFindingsRequest;
-import dev.anvil.admin.v1.RebalancingStatus;
-import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.RefusalReasonTrailer;
@@ -21,19 +14,19 @@ import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.NodeInfo;
-import dev.anvil.status.RedundancyProtoConverter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
 final class InstanceStatusReader {
@@ -44,6 +37,9 @@ final class InstanceStatusReader {
 
     /** A single machine has no failover. If it is busy, this command alone needs seconds for its first call. */
     private static final Duration SINGLE_MACHINE_DEADLINE = Duration.ofSeconds(15);
+
+    /** Allows for a tunnel such as {@code kubectl port-forward}. */
+    private static final Duration REMOTE_DEADLINE = Duration.ofSeconds(10);
 
     private static final String REFUSING = "refusing requests: ";
     private static final String OUTAGE = "the metadata service or its database does not answer";
@@ -77,81 +73,88 @@ final class InstanceStatusReader {
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
         boolean hasView = env.get(InstanceVariables.ENDPOINT).isPresent()
                 && env.get(InstanceVariables.ACCESS_KEY_ID).isPresent();
-        Optional<ClusterView> view = Optional.empty();
-        Optional<SpaceDescription> use = Optional.empty();
-        Optional<RebalancingStatus> rebalancing = Optional.empty();
-        Optional<RedundancyReport> redundancy = Optional.empty();
-        List<Finding> findings = List.of();
-        Optional<String> whyNoPrimary = Optional.empty();
+        GatewayReport report = hasView ? read(ConnectionOptions.to(folder.root()), deadline) : GatewayReport.NONE;
+        InstanceHealth health = ownHealth.join();
+        Source source = new Source(pid.getAsLong(), folder.toString(), env, services(report.view(), health), health);
+        return status(report, source, deadline, inCluster);
+    }
+
+    /** Returns the state of a store that is known only by the API of a gateway. */
+    static InstanceStatus remote(ConnectionOptions connection) {
+        GatewayReport report = read(connection, REMOTE_DEADLINE);
+        Optional<StatusRuntimeException> failure = report.failure();
+        if (failure.isPresent()
+                && !report.hasAnswered()
+                && !RefusalReasonTrailer.isUnavailableBehindGateway(failure.get())) {
+            // The usual message says whether to check the address, the port or the key.
+            throw failure.get();
+        }
+        EnvFile env =
+                new EnvFile(Map.of(InstanceVariables.ENDPOINT, connection.url().toString()));
+        return status(report, new Source(0, "", env, List.of(), InstanceHealth.parse("", "")), REMOTE_DEADLINE, true);
+    }
+
+    /** What this machine knows about the process of the gateway. Most of it is empty for one that runs elsewhere. */
+    private record Source(
+            long pid, String folder, EnvFile env, List<InstanceStatus.Service> services, InstanceHealth health) {}
+
+    private static GatewayReport read(ConnectionOptions connection, Duration deadline) {
+        try (GatewayConnection server = connection.open().withDeadline(deadline)) {
+            return GatewayReport.read(server);
+        }
+    }
+
+    private static InstanceStatus status(GatewayReport report, Source source, Duration deadline, boolean inCluster) {
+        Optional<ClusterView> view = report.view();
+        InstanceHealth health = source.health();
+        EnvFile env = source.env();
+        Optional<String> whyNoPrimary = report.failure().flatMap(RefusalReasonTrailer::whyNoPrimary);
+        Optional<RedundancyReport> redundancy = report.redundancy();
+        List<Finding> findings = new ArrayList<>(report.findings());
         String state = READY;
-        if (hasView) {
-            try (GatewayConnection server =
-                    ConnectionOptions.to(folder.root()).open().withDeadline(deadline)) {
-                try {
-                    view = Optional.of(
-                            server.administration().nodes().getClusterView(GetViewRequest.getDefaultInstance()));
-                    // The findings come first, because the gateway also has them during an outage.
-                    List<Finding> earlier = findings(server);
-                    findings = earlier;
-                    redundancy = Optional.of(redundancy(server));
-                    findings = findings(server);
-                    if (!findings.equals(earlier)) {
-                        // The summary may be from before the change, and would then contradict the findings.
-                        redundancy = Optional.of(redundancy(server));
-                    }
-                    use = Optional.of(server.administration().health().getSpace(GetSpaceRequest.getDefaultInstance()));
-                    // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
-                    rebalancing = Optional.of(
-                            server.administration().tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
-                } catch (StatusRuntimeException e) {
-                    whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
-                    // The access token needs the catalogue too, so a silent gateway is not always a frozen one.
-                    if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
-                            && (view.isPresent() || ownHealth.join().failure().isEmpty())) {
-                        RedundancyReport unknown = RedundancyReport.unknown(null, noAnswer(deadline, inCluster));
-                        state = stateWithoutAnswer(findings, ownHealth.join());
-                        redundancy = Optional.of(unknown);
-                        findings = Stream.concat(findings.stream(), unknown.findings().stream())
-                                .toList();
-                    } else {
-                        state = stateAfter(e, view.isPresent());
-                        if (view.isEmpty()) {
-                            findings =
-                                    whyNoPrimary.map(Finding::ofOutage).stream().toList();
-                        }
-                    }
-                }
+        // The access token needs the catalogue too, so a silent gateway is not always a frozen one.
+        if (report.hasTimedOut() && (report.hasAnswered() || health.failure().isEmpty())) {
+            RedundancyReport unknown = RedundancyReport.unknown(null, noAnswer(deadline, inCluster));
+            state = stateWithoutAnswer(findings, health);
+            redundancy = Optional.of(unknown);
+            findings.addAll(unknown.findings());
+        } else if (report.failure().isPresent()) {
+            state = stateAfter(
+                    report.failure().get(),
+                    report.hasAnswered() || source.folder().isEmpty());
+            if (!report.hasAnswered()) {
+                whyNoPrimary.map(Finding::ofOutage).ifPresent(findings::add);
             }
         }
-        List<InstanceStatus.Drive> drives =
-                view.map(InstanceStatusReader::drives).orElse(List.of());
-        InstanceHealth health = ownHealth.join();
+        health.failure().ifPresent(findings::add);
         return new InstanceStatus(
                 true,
                 state,
-                pid.getAsLong(),
-                folder.toString(),
+                source.pid(),
+                source.folder(),
                 env.get(InstanceVariables.ENDPOINT).orElse(""),
                 env.get(InstanceVariables.PUBLIC_URL)
                         .or(() -> env.get(InstanceVariables.S3_ENDPOINT))
                         .orElse(""),
                 env.get(InstanceVariables.MANAGEMENT).orElse(""),
-                env.get(InstanceVariables.REGION).orElse(""),
+                env.get(InstanceVariables.REGION)
+                        .or(() -> view.map(ClusterView::getRegion))
+                        .orElse(""),
                 view.map(ClusterView::getClusterAddress)
                         .filter(address -> !address.isEmpty())
                         .or(() -> env.get(InstanceVariables.CLUSTER))
                         .orElse(""),
-                services(view, health),
+                source.services(),
                 health.tasks(),
                 health.memory(),
                 view.map(NodeInfo::all).orElse(List.of()),
-                drives,
+                view.map(InstanceStatusReader::drives).orElse(List.of()),
                 view.map(cluster -> DriveSpace.of(NodeInfo.all(cluster))).orElse(null),
-                use.orElse(null),
+                report.space().orElse(null),
                 redundancy.orElse(null),
                 health.coder(),
-                rebalancing.orElse(null),
-                Stream.concat(findings.stream(), health.failure().stream()).toList(),
+                report.rebalancing().orElse(null),
+                findings,
                 whyNoPrimary
                         .map(reason -> withoutPrimary(reason, health.warnings()))
                         .orElse(health.warnings()));
@@ -196,22 +199,6 @@ final class InstanceStatusReader {
         return ProcessHandle.of(pid)
                 .flatMap(process -> process.info().startInstant())
                 .orElse(Instant.EPOCH);
-    }
-
-    private static List<Finding> findings(GatewayConnection server) {
-        return server
-                .administration()
-                .health()
-                .listFindings(ListFindingsRequest.getDefaultInstance())
-                .getFindingsList()
-                .stream()
-                .map(RedundancyProtoConverter::finding)
-                .toList();
-    }
-
-    private static RedundancyReport redundancy(GatewayConnection server) {
-        return RedundancyProtoConverter.report(
-                server.administration().health().getRedundancy(GetRedundancyRequest.getDefaultInstance()));
     }
 
     private List<InstanceStatus.Service> services(Optional<ClusterView> view, InstanceHealth health)

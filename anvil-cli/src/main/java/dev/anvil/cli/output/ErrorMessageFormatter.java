@@ -42,7 +42,8 @@ public final class ErrorMessageFormatter {
             case UNAVAILABLE ->
                 "the server is unreachable or not ready (" + rootCauseMessage(status.getCause(), description)
                         + "). Check it with `anvil status`, and its address with --data, --profile or --endpoint";
-            case DEADLINE_EXCEEDED -> "the server did not answer in time: see `anvil logs`";
+            case DEADLINE_EXCEEDED ->
+                "the server did not answer in time: see `anvil status`, and the log of the server";
             case UNAUTHENTICATED ->
                 "the server rejected the credentials" + inParentheses(description)
                         + ". Check your profile, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For an instance on"

@@ -18,6 +18,8 @@ class StopCheckTest {
     private String catalogueFolder = "/postgres";
     private int survivedNodes = 1;
     private int writableNodes = 3;
+    private boolean starting;
+    private List<String> roles = NodeInfo.ROLES;
     private Finding.Kind problem = Finding.Kind.BACKUP_FAILED;
 
     @Test
@@ -49,8 +51,18 @@ class StopCheckTest {
     }
 
     @Test
+    void aNodeThatHasJustStartedHoldsBackOnlyNodesWithData() {
+        starting = true;
+        catalogueFolder = "";
+        assertThat(check().text()).contains("has just started");
+
+        roles = List.of("gateway");
+        assertThat(check().canStop()).isTrue();
+    }
+
+    @Test
     void aNodeThatIsNotReadyPromisesNothing() {
-        assertThat(StopCheck.of(InstanceStatus.stopped("data")).canStop()).isFalse();
+        assertThat(StopCheck.of(InstanceStatus.stopped("data"), "").canStop()).isFalse();
     }
 
     private StopCheck check() {
@@ -61,6 +73,7 @@ class StopCheckTest {
                         .setNodeId(role.name() + i)
                         .setProcessNodeId("node" + i)
                         .setRole(role)
+                        .setStarting(starting && i == 0)
                         .setState(NodeState.NODE_STATE_UP);
                 if (role == Role.ROLE_STORAGE) {
                     service.addDrivesBuilder()
@@ -84,6 +97,8 @@ class StopCheckTest {
                         List.of(new CatalogueServer(List.of(), "node0", catalogueFolder, 0, null, 1, 2, List.of())),
                         LastBackup.NONE,
                         List.of(new Finding(problem, Finding.Severity.WARN, "A problem", ""))),
-                NodeInfo.all(view.build()));
+                NodeInfo.all(view.build()),
+                StopCheck.THIS_NODE,
+                roles);
     }
 }

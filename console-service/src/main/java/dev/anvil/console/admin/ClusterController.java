@@ -78,6 +78,7 @@ final class ClusterController {
                 NodeInfo.all(cluster).stream()
                         .filter(NodeInfo::isDecommissioned)
                         .toList());
+        model.addAttribute("separateServices", NodeInfo.areSeparateServices(nodes));
         model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "nodesAway",

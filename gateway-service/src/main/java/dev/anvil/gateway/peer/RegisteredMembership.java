@@ -1,5 +1,6 @@
 package dev.anvil.gateway.peer;
 
+import dev.anvil.gateway.background.finding.StoreFacts;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -29,7 +30,7 @@ public final class RegisteredMembership implements AutoCloseable {
                 .get()
                 .orElseThrow(() -> new ServiceFailure(
                         ServiceFailure.Kind.UNAVAILABLE,
-                        "NO_MEMBERSHIP",
+                        StoreFacts.NO_MEMBERSHIP,
                         "this gateway is not registered with a membership service"));
         return MembershipServiceGrpc.newBlockingStub(membershipChannel(address));
     }

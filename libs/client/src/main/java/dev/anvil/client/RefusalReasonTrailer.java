@@ -30,6 +30,11 @@ public final class RefusalReasonTrailer {
                 && trailers.containsKey(REASON);
     }
 
+    /** Returns whether the gateway cannot list the nodes, because it reaches no membership service. */
+    public static boolean lacksMembership(StatusRuntimeException failure) {
+        return reasonOf(failure).equals("NO_MEMBERSHIP");
+    }
+
     /** Returns why the catalogue has no primary, if the call was refused because of that. */
     public static Optional<String> whyNoPrimary(StatusRuntimeException failure) {
         return Optional.ofNullable(failure.getStatus().getDescription())

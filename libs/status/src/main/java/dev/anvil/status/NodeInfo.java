@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param name chosen by an operator, or that of the machine, so that several nodes may have it; empty if unknown
  * @param address the address for clients, or else that of the drives, or else any other
  * @param since when the state began
+ * @param starting whether its drives have just started, and gateways or repairs have not caught up with that yet
  */
 public record NodeInfo(
         String nodeId,
@@ -32,7 +33,8 @@ public record NodeInfo(
         Instant since,
         long capacityBytes,
         long usedBytes,
-        List<Drive> drives) {
+        List<Drive> drives,
+        boolean starting) {
     /** The state of a node, from the best to the worst, and three further ones of drives. */
     public enum State {
         UP,
@@ -67,7 +69,7 @@ public record NodeInfo(
         }
     }
     /** The service with the first of these roles determines the address of the node. */
-    private static final List<String> ROLES = List.of("gateway", "storage", "metadata", "membership", "gc-worker");
+    public static final List<String> ROLES = List.of("gateway", "storage", "metadata", "membership", "gc-worker");
 
     /** The length comes first, so that drive-2 is before drive-10. */
     private static final Comparator<Drive> BY_FOLDER =
@@ -182,6 +184,11 @@ public record NodeInfo(
         return all(view).stream().filter(node -> !node.isDecommissioned()).toList();
     }
 
+    /** Returns whether each service runs as its own process, so that advice about {@code anvil up} does not apply. */
+    public static boolean areSeparateServices(List<NodeInfo> nodes) {
+        return !nodes.isEmpty() && nodes.stream().allMatch(node -> node.roles().size() == 1);
+    }
+
     /** Returns the drives of a service with their own states, whatever that of the service is. */
     public static List<Drive> drivesOf(Node service, ClusterView view) {
         return service.getDrivesList().stream()
@@ -221,7 +228,8 @@ public record NodeInfo(
                         .orElse(Instant.EPOCH),
                 drives.stream().mapToLong(Drive::capacityBytes).sum(),
                 drives.stream().mapToLong(Drive::usedBytes).sum(),
-                drives);
+                drives,
+                ordered.stream().anyMatch(Node::getStarting));
     }
 
     /** Returns the name, or else the address. */

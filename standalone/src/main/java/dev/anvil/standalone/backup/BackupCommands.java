@@ -16,6 +16,7 @@ import dev.anvil.model.HumanReadableText;
 import dev.anvil.postgres.backup.BackupInfo;
 import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
@@ -272,15 +273,23 @@ public final class BackupCommands {
             if (RememberedOptions.read(folder).values().containsKey(RememberedOptions.CATALOGUE)) {
                 warn("Start this node before all others, which serve the former catalogue until they hear of it.");
             }
+            // Separate services have no data folder, so their restore runs in one that `anvil up` has never used.
+            boolean hasNode = !named.isEmpty()
+                    || Files.exists(folder.driveList())
+                    || !System.getenv().containsKey(KnownSetting.REGIONAL_DATABASE_URL.name());
             output.show(Map.of("name", name), () -> """
                     The backup %s was restored. No shards are deleted until you allow it. Continue with:
                       %s
                       %s
                       %s    # deletes what was written after the backup""".formatted(
                             name,
-                            InvokedCommandName.withFolder("up", folder),
-                            InvokedCommandName.withFolder("admin verify", folder),
-                            InvokedCommandName.withFolder("admin sweep resume", folder)));
+                            hasNode
+                                    ? InvokedCommandName.withFolder("up", folder)
+                                    : "(start the metadata services, or the nodes)",
+                            hasNode ? InvokedCommandName.withFolder("admin verify", folder) : "anvil admin verify",
+                            hasNode
+                                    ? InvokedCommandName.withFolder("admin sweep resume", folder)
+                                    : "anvil admin sweep resume"));
         }
     }
 

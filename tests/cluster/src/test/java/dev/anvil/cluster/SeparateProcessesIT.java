@@ -71,6 +71,14 @@ class SeparateProcessesIT extends EndToEndChecks {
         }
     }
 
+    @Test
+    void theStatusWorksThroughTheApi() {
+        assertThat(suite.anvil("status").succeeded().output())
+                .startsWith("anvil at " + suite.apiEndpoint() + " is ")
+                .contains("gateway 1 up; storage 1 up; metadata 1 up; membership 1 up; gc-worker 1 up");
+        assertThat(suite.anvil("status", "--can-stop").status()).isEqualTo(3);
+    }
+
     private static double shardReads(Meters drives) {
         return drives.sum("grpc_server_seconds_count", "\"ReadShard\"") + drives.sum(SMALL_READS, "");
     }

@@ -87,7 +87,7 @@ public final class FindingCollector {
     public List<Finding> collectWithoutCatalogue(String reason) {
         return collect(findings -> {
             findings.add(catalogue.isWrong() ? Finding.ofWrongCatalogue(reason) : Finding.ofOutage(reason));
-            findings.addAll(NodeFindings.of(facts.cluster(), Optional.empty()));
+            findings.addAll(NodeFindings.of(facts.cluster(), Optional.empty(), clock.instant()));
         });
     }
 
@@ -116,7 +116,15 @@ public final class FindingCollector {
         try {
             check.run();
         } catch (ServiceFailure e) {
-            if (findings.stream().noneMatch(finding -> finding.kind() == Kind.REDUNDANCY_UNKNOWN)) {
+            if (e.reason().equals(StoreFacts.NO_MEMBERSHIP)) {
+                findings.add(new Finding(
+                        Kind.SERVICE_MISSING,
+                        "membership",
+                        Severity.BAD,
+                        "This gateway reaches no membership service",
+                        "Requests use the last known list of nodes, but new, moved and failed nodes are not noticed."
+                                + " Start a membership service, or check MEMBERSHIP_ADDRS."));
+            } else if (findings.stream().noneMatch(finding -> finding.kind() == Kind.REDUNDANCY_UNKNOWN)) {
                 findings.add(new Finding(
                         Kind.REDUNDANCY_UNKNOWN,
                         Severity.WARN,
@@ -145,7 +153,7 @@ public final class FindingCollector {
 
     private void addCluster(RedundancyReport report, List<Finding> findings) {
         ClusterView cluster = facts.cluster();
-        findings.addAll(NodeFindings.of(cluster, Optional.of(report)));
+        findings.addAll(NodeFindings.of(cluster, Optional.of(report), clock.instant()));
         if (!report.isKnown()) {
             return;
         }

@@ -10,6 +10,7 @@ import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DrainDelays;
 import dev.anvil.status.NodeInfo;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -25,10 +26,16 @@ final class NodeFindings {
     private static final Set<NodeInfo.State> UNREACHABLE_STATES =
             Set.of(NodeInfo.State.SUSPECT, NodeInfo.State.DOWN, NodeInfo.State.LOST);
 
+    /** A killed service is declared down after at most this time, and its successor may be up by then. */
+    private static final Duration DETECTION_TIME = Duration.ofSeconds(15);
+
+    /** Services that start together have all registered after this time. */
+    private static final Duration START_TIME = Duration.ofSeconds(30);
+
     private NodeFindings() {}
 
     /** @param report empty while the catalogue does not answer */
-    static List<Finding> of(ClusterView cluster, Optional<RedundancyReport> report) {
+    static List<Finding> of(ClusterView cluster, Optional<RedundancyReport> report, Instant now) {
         String risk = report.map(known -> " " + known.summary() + ".").orElse("");
         boolean allReadable = report.filter(known -> known.isReadable() && !known.isCounting())
                 .isPresent();
@@ -40,7 +47,9 @@ final class NodeFindings {
         for (NodeInfo node : nodes) {
             Optional<Finding> maintenance = maintenanceOf(node, subjectOf(node, nodes), cluster);
             maintenance.ifPresent(findings::add);
-            if (UNREACHABLE_STATES.contains(node.state())) {
+            if (UNREACHABLE_STATES.contains(node.state()) && isStatelessService(node)) {
+                ofStoppedService(node, nodes, subjectOf(node, unreachable)).ifPresent(findings::add);
+            } else if (UNREACHABLE_STATES.contains(node.state())) {
                 findings.add(new Finding(
                         Kind.NODE_DOWN,
                         // The subject stays the same when a replacement with the same name joins.
@@ -52,6 +61,7 @@ final class NodeFindings {
                 addDrives(node, subjectOf(node, nodes), risk, findings);
             }
         }
+        findings.addAll(ofMissingWorkers(cluster, nodes, now));
         cluster.getWarningsList()
                 .forEach(warning -> findings.add(new Finding(
                         Kind.MEMBERSHIP,
@@ -59,6 +69,50 @@ final class NodeFindings {
                         "Nodes cannot reach each other",
                         StringUtils.capitalize(warning) + ".")));
         return findings;
+    }
+
+    private static boolean isStatelessService(NodeInfo node) {
+        return node.roles().size() == 1
+                && Set.of("gateway", "metadata", "gc-worker").containsAll(node.roles());
+    }
+
+    /** A service that was killed stays in the list for minutes, even if another one has long taken its place. */
+    private static Optional<Finding> ofStoppedService(NodeInfo stopped, List<NodeInfo> nodes, String subject) {
+        String role = stopped.roles().getFirst();
+        List<NodeInfo> running = running(role, nodes);
+        if (running.stream()
+                .anyMatch(other -> other.since().isAfter(stopped.since().minus(DETECTION_TIME)))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                Kind.NODE_DOWN,
+                subject,
+                Severity.WARN,
+                "The " + role + " service " + stopped.label() + " does not answer",
+                (running.isEmpty() ? "" : "Other instances do its work. ")
+                        + "It keeps no data. Start it again, or start another one."));
+    }
+
+    private static List<NodeInfo> running(String role, List<NodeInfo> nodes) {
+        return nodes.stream()
+                .filter(node -> node.roles().contains(role) && !UNREACHABLE_STATES.contains(node.state()))
+                .toList();
+    }
+
+    /** Without any of the other services, requests fail, which has findings of its own. */
+    private static List<Finding> ofMissingWorkers(ClusterView cluster, List<NodeInfo> nodes, Instant now) {
+        boolean hasStarted = !cluster.getSettling()
+                && running("gateway", nodes).stream()
+                        .anyMatch(gateway -> gateway.since().plus(START_TIME).isBefore(now));
+        return hasStarted && running("gc-worker", nodes).isEmpty()
+                ? List.of(new Finding(
+                        Kind.SERVICE_MISSING,
+                        "gc-worker",
+                        Severity.BAD,
+                        "No worker is running",
+                        "Nothing is repaired, and no space is freed. Start a gc-worker-service, or a node with the role"
+                                + " worker."))
+                : List.of();
     }
 
     private static Optional<Finding> maintenanceOf(NodeInfo node, String subject, ClusterView cluster) {
@@ -141,7 +195,7 @@ final class NodeFindings {
                             subject,
                             Severity.BAD,
                             "No other node reaches the drives of node " + node.label(),
-                            "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address."));
+                            "They add no redundancy. Open the port of the drives for the other nodes, or correct the address that this node announces."));
         }
         for (NodeInfo.Drive drive : node.drives()) {
             conditionOf(drive, risk)

@@ -14,6 +14,9 @@ import java.util.List;
 /** What other services know about the region. Each method throws {@code ServiceFailure} if they do not answer. */
 public interface StoreFacts {
 
+    /** The reason of the failure of {@link #cluster} if no membership service is reachable. */
+    String NO_MEMBERSHIP = "NO_MEMBERSHIP";
+
     ClusterView cluster();
 
     SpaceDescription space();

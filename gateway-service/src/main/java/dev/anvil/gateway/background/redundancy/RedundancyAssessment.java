@@ -329,7 +329,7 @@ final class RedundancyAssessment {
                     Kind.BACKUP_FAILED,
                     Severity.WARN,
                     "The scheduled backup is overdue",
-                    "Check that the node with the schedule runs, and read its log."));
+                    "Check that the node, CronJob or timer with the schedule runs, and read its log."));
         }
         return findings.stream()
                 .distinct()
@@ -432,11 +432,14 @@ final class RedundancyAssessment {
                     copiesOf(server),
                     "A copy counts only if Anvil can see that it is up to date. Grant pg_monitor to Anvil's role."));
         } else if (server.missingStandbys() > 0) {
-            findings.add(new Finding(
-                    Kind.CATALOGUE_COPIES,
-                    Severity.WARN,
-                    copiesOf(server),
-                    "Anvil creates the missing ones on disks that work. If this lasts, anvil.log has the reason."));
+            findings.add(
+                    new Finding(
+                            Kind.CATALOGUE_COPIES,
+                            Severity.WARN,
+                            copiesOf(server),
+                            server.isExternal()
+                                    ? "Check the standbys of this PostgreSQL server."
+                                    : "Anvil creates the missing ones on disks that work. If this lasts, anvil.log has the reason."));
         } else if (server.quorum() == 0 && objects.disks() > 0) {
             findings.add(new Finding(
                     Kind.CATALOGUE_COPIES,

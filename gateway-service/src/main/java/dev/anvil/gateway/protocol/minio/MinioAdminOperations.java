@@ -39,7 +39,7 @@ final class MinioAdminOperations implements MinioAdminApi {
             entry("import-iam", "Use `anvil admin import-minio`."),
             entry("export-bucket-metadata", "Read each setting with its own command, such as `mc ilm rule export`."),
             entry("trace", "Use the access log, or the recent requests in the console."),
-            entry("log", "Use `anvil logs`."));
+            entry("log", "Use `anvil logs`, or read the output of the services."));
 
     /** {@link AccessKeyOperations} limits other callers than administrators to their own access keys. */
     private static final Set<String> FOR_ALL_USERS = Set.of(

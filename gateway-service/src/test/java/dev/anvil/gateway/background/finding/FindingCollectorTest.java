@@ -71,6 +71,40 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void aStoreWithoutAWorkerIsCriticalOnceItHasStarted() {
+        Node gateway = service(Role.ROLE_GATEWAY, NodeState.NODE_STATE_UP, 10);
+        services = List.of(gateway);
+        assertThat(kinds()).isEmpty();
+
+        now = now.plusSeconds(60);
+        assertThat(kinds()).containsExactly(Kind.SERVICE_MISSING);
+
+        services = List.of(gateway, service(Role.ROLE_GC_WORKER, NodeState.NODE_STATE_UP, 0));
+        assertThat(kinds()).isEmpty();
+    }
+
+    @Test
+    void aKilledServiceIsAWarningUntilAnotherHasStarted() {
+        Node killed = service(Role.ROLE_METADATA, NodeState.NODE_STATE_DOWN, 60);
+        Node old = service(Role.ROLE_METADATA, NodeState.NODE_STATE_UP, 3_600);
+        services = List.of(killed, old);
+        assertThat(collector.collect()).map(Finding::severity).containsExactly(Severity.WARN);
+
+        services = List.of(killed, old, service(Role.ROLE_METADATA, NodeState.NODE_STATE_UP, 30));
+        assertThat(kinds()).isEmpty();
+    }
+
+    private Node service(Role role, NodeState state, int secondsAgo) {
+        return Node.newBuilder()
+                .setNodeId(UUID.randomUUID().toString())
+                .setRole(role)
+                .setState(state)
+                .setGrpcAddress("host:1")
+                .setSinceMillis(now.minusSeconds(secondsAgo).toEpochMilli())
+                .build();
+    }
+
+    @Test
     void aCheckThatIsImpossibleIsAFindingAndHidesNoOther() {
         halted = () -> {
             throw ServiceFailure.unavailable("no connection", new IOException());

@@ -20,6 +20,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         CATALOGUE_UNREACHABLE,
         WRONG_CATALOGUE,
         NODE_DOWN,
+        SERVICE_MISSING,
         MAINTENANCE,
         DRIVE_FAILED,
         DRIVE_LOADING,
