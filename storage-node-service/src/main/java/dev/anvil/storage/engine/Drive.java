@@ -351,21 +351,21 @@ public final class Drive implements AutoCloseable {
             runs.begin(shard);
         }
         if (!gather(shard, header, unit)) {
-            appendNow(shard, header, unit.data());
+            appendNow(shard, header, unit.buffer());
         }
     }
 
     private boolean gather(ShardId shard, RecordHeader header, UnitData unit) {
         try {
             requireNoStall();
-            return runs.gather(shard, header.length(), unit.data(), copy -> appendNow(shard, header, copy));
+            return runs.gather(shard, header.length(), unit.buffer(), copy -> appendNow(shard, header, copy));
         } catch (StorageFailure e) {
             abort(shard);
             throw e;
         }
     }
 
-    private void appendNow(ShardId shard, RecordHeader header, ByteBuffer... payload) {
+    private void appendNow(ShardId shard, RecordHeader header, ByteBuffer payload) {
         writeShard(shard, () -> {
             openShards.append(shard, header, payload);
             return true;
@@ -384,7 +384,7 @@ public final class Drive implements AutoCloseable {
             return seal(shard, unit.stripe() + 1, length);
         }
         RecordHeader header = checkedHeader(RecordType.LAST_UNIT, shard, unit);
-        return writeShard(shard, () -> openShards.appendLast(shard, length, header, unit.data()));
+        return writeShard(shard, () -> openShards.appendLast(shard, length, header, unit.buffer()));
     }
 
     /**
@@ -822,10 +822,10 @@ public final class Drive implements AutoCloseable {
     /** Computes the checksums outside the lock. */
     private RecordHeader checkedHeader(RecordType type, ShardId shard, UnitData unit) {
         try {
-            if (!unit.verified() && RecordHeader.crcOf(unit.data()) != unit.crc()) {
+            if (!unit.verified() && RecordHeader.crcOf(unit.buffer()) != unit.crc()) {
                 throw new UnitCorrupt(shard, unit.stripe());
             }
-            return RecordHeader.of(type, shard, unit.stripe(), unit.crc(), unit.data());
+            return RecordHeader.of(type, shard, unit.stripe(), unit.crc(), unit.buffer());
         } catch (StorageFailure e) {
             abort(shard);
             throw e;

@@ -114,7 +114,7 @@ final class RunWriter {
     }
 
     /** Copies a unit, and passes the copy to {@code append} later. Returns false if the shard is not gathered. */
-    synchronized boolean gather(ShardId id, int length, ByteBuffer[] data, Consumer<ByteBuffer> append) {
+    synchronized boolean gather(ShardId id, int length, ByteBuffer data, Consumer<ByteBuffer> append) {
         GatheredShard shard = shards.get(id);
         if (shard == null) {
             return false;
@@ -125,10 +125,7 @@ final class RunWriter {
         health.requireWritable();
         awaitBuffer();
         requireIntact(shard);
-        ByteBuffer copy = buffers.take();
-        for (ByteBuffer part : data) {
-            copy.put(part);
-        }
+        ByteBuffer copy = buffers.take().put(data);
         shard.run.add(new BufferedUnit(copy.flip(), append));
         shard.lastUnit = clock.instant();
         heldUnits++;

@@ -8,10 +8,9 @@ import java.nio.ByteBuffer;
  *
  * @param crc CRC32C of the data
  * @param verified whether the data is known to match the checksum
- * @param data one or several buffers, whose remaining bytes form the unit
+ * @param buffer its remaining bytes form the unit
  */
-@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-public record UnitData(int stripe, int crc, boolean verified, ByteBuffer... data) {
+public record UnitData(int stripe, int crc, boolean verified, ByteBuffer buffer) {
     /** The maximum size of a unit. */
     public static final int MAX_BYTES = 1 << 20;
 
@@ -23,25 +22,13 @@ public record UnitData(int stripe, int crc, boolean verified, ByteBuffer... data
             throw new IllegalArgumentException(
                     "a shard has at most " + MAX_PER_SHARD + " units; invalid unit " + stripe);
         }
-        long length = 0;
-        for (ByteBuffer part : data) {
-            length += part.remaining();
-        }
-        if (length > MAX_BYTES) {
-            throw new IllegalArgumentException("a unit has at most " + MAX_BYTES + " bytes, not " + length);
+        if (buffer.remaining() > MAX_BYTES) {
+            throw new IllegalArgumentException("a unit has at most " + MAX_BYTES + " bytes, not " + buffer.remaining());
         }
     }
 
     /** Creates a unit and computes its checksum. */
-    public static UnitData of(int stripe, ByteBuffer... data) {
-        return new UnitData(stripe, RecordHeader.crcOf(data), true, data);
-    }
-
-    /** Returns the single buffer of a unit that was read. */
-    public ByteBuffer buffer() {
-        if (data.length != 1) {
-            throw new IllegalStateException("a unit of " + data.length + " buffers");
-        }
-        return data[0];
+    public static UnitData of(int stripe, ByteBuffer buffer) {
+        return new UnitData(stripe, RecordHeader.crcOf(buffer), true, buffer);
     }
 }

@@ -154,7 +154,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
     @Option(
             names = "--services",
             description = "With --cluster: run Anvil as separate services with three storage nodes, and kill none. It"
-                    + " needs a checkout, openssl and the programs of PostgreSQL.")
+                    + " needs a checkout and the programs of PostgreSQL.")
     private boolean services;
 
     @Option(
