@@ -65,6 +65,10 @@ class TracingIT {
             assertThat(root.span().getName()).isEqualTo("S3 GET");
             assertThat(root.span().getParentSpanId().isEmpty()).isTrue();
             assertThat(named(root, "anvil.storage.v1.ShardService/ReadShard")).isNotEmpty();
+            assertThat(of(root.span().getTraceId()))
+                    .filteredOn(seen -> seen.service().equals("metadata-service"))
+                    .flatMap(seen -> seen.span().getAttributesList())
+                    .anyMatch(attribute -> attribute.getValue().getStringValue().equals(request));
         } finally {
             collector.stop(0);
         }

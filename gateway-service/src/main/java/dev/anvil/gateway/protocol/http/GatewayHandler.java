@@ -74,24 +74,12 @@ final class GatewayHandler implements RequestHandler {
         if (traces == null) {
             serve(exchange, state, writer);
         } else {
-            traces.<RuntimeException, RuntimeException>serve(
+            traces.serve(
                     "S3 " + exchange.request().method(),
+                    state.id(),
                     exchange.request().fields()::get,
-                    new TracedResponse(state, writer),
+                    writer::status,
                     () -> serve(exchange, state, writer));
-        }
-    }
-
-    private record TracedResponse(HttpRequestState state, ResponseWriter writer)
-            implements RequestTracer.ResponseStatus {
-        @Override
-        public int status() {
-            return writer.status();
-        }
-
-        @Override
-        public String requestId() {
-            return state.id();
         }
     }
 

@@ -5,10 +5,10 @@ import io.grpc.ServerCall;
 import java.util.function.Supplier;
 
 /** Runs each callback of a call in a scope, because each may run on another thread. */
-public class ThreadContextCallListener<ReqT> extends SimpleForwardingServerCallListener<ReqT> {
+class ThreadContextCallListener<ReqT> extends SimpleForwardingServerCallListener<ReqT> {
     private final Supplier<RequestIdContext.Scope> scope;
 
-    public ThreadContextCallListener(ServerCall.Listener<ReqT> listener, Supplier<RequestIdContext.Scope> scope) {
+    ThreadContextCallListener(ServerCall.Listener<ReqT> listener, Supplier<RequestIdContext.Scope> scope) {
         super(listener);
         this.scope = scope;
     }

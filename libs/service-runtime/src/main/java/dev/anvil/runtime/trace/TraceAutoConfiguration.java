@@ -1,6 +1,7 @@
 package dev.anvil.runtime.trace;
 
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
+import io.grpc.ServerInterceptor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -25,7 +26,7 @@ class TraceAutoConfiguration {
     @Bean
     @GlobalServerInterceptor
     @Order(2)
-    TraceServerInterceptor traceServerInterceptor(RequestTracer traces, ClientFacingGrpcServices publicServices) {
-        return new TraceServerInterceptor(traces, publicServices);
+    ServerInterceptor traceServerInterceptor(RequestTracer traces, ClientFacingGrpcServices publicServices) {
+        return traces.server(publicServices);
     }
 }
