@@ -54,6 +54,7 @@
     <module>libs/libp2p</module>
     <module>libs/service-runtime</module>
     <module>libs/blob-io</module>
+    <module>libs/broker-clients</module>
     <module>libs/catalogue</module>
     <module>libs/managed-postgres</module>
     <module>tests/memory-catalogue</module>
@@ -180,6 +181,11 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>signatures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.anvil</groupId>
+        <artifactId>broker-clients</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

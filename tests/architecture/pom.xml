@@ -102,6 +102,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>broker-clients</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>s3-select</artifactId>
     </dependency>
     <dependency>

@@ -23,6 +23,7 @@ enum Module {
     RUNTIME,
     LIBP2P,
     BLOB,
+    BROKER,
     CATALOGUE,
     POLICY,
     CLIENT,
@@ -45,6 +46,7 @@ enum Module {
             PLACEMENT,
             RUNTIME,
             BLOB,
+            BROKER,
             CATALOGUE,
             POLICY,
             S3,
@@ -62,6 +64,7 @@ enum Module {
             case CLIENT -> EnumSet.of(MODEL, S3, STATUS);
             case DATAFOLDER -> EnumSet.of(MODEL);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
+            case BROKER -> EnumSet.of(MODEL, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
             case POSTGRES -> EnumSet.of(MODEL, NATIVECODE, FAILOVER, RUNTIME, DATAFOLDER);
             // Services do not depend on each other.
@@ -87,6 +90,7 @@ enum Module {
                     POLICY,
                     S3,
                     SIGNATURE,
+                    BROKER,
                     SELECT -> false;
             case STATUS,
                     RUNTIME,

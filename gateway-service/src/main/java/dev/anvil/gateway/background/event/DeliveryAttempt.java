@@ -1,6 +1,7 @@
 package dev.anvil.gateway.background.event;
 
 import dev.anvil.api.v1.Event;
+import dev.anvil.broker.Publisher;
 import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.catalogue.feed.Feeds;
 import dev.anvil.metadata.v1.EventDelivery;

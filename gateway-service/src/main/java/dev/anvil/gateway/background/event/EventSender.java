@@ -4,6 +4,7 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
 import dev.anvil.api.v1.Event;
+import dev.anvil.broker.Publisher;
 import dev.anvil.metadata.v1.EventDelivery;
 import dev.anvil.metadata.v1.LeaseDeliveryRequest;
 import dev.anvil.metadata.v1.ReportDeliveryRequest;

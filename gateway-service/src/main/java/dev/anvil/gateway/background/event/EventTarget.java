@@ -2,6 +2,7 @@ package dev.anvil.gateway.background.event;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
+import dev.anvil.broker.Broker;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import java.util.List;
 import java.util.Locale;
@@ -26,13 +27,13 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     /** A topic of Kafka. The mechanism is that of SASL, and is used if there is a user. */
     record Kafka(String id, String tenants, Broker broker, String topic, String mechanism) implements EventTarget {
         static final String PLAIN = "PLAIN";
-        static final StoredSettingSchema<Kafka> TYPE = Broker.schema(
+        static final StoredSettingSchema<Kafka> TYPE = BrokerSettings.schema(
                 "kafka",
                 List.of("topic", "mechanism"),
                 setting -> new Kafka(
                         setting.name(),
                         setting.field("tenants"),
-                        Broker.of(setting),
+                        BrokerSettings.of(setting),
                         setting.field("topic"),
                         setting.fields().getOrDefault("mechanism", PLAIN).toUpperCase(Locale.ROOT)));
 
@@ -52,13 +53,13 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
 
     /** A subject that a stream of NATS JetStream stores. */
     record Nats(String id, String tenants, Broker broker, String subject, String token) implements EventTarget {
-        static final StoredSettingSchema<Nats> TYPE = Broker.schema(
+        static final StoredSettingSchema<Nats> TYPE = BrokerSettings.schema(
                 "nats",
                 List.of("subject", "token"),
                 setting -> new Nats(
                         setting.name(),
                         setting.field("tenants"),
-                        Broker.of(setting),
+                        BrokerSettings.of(setting),
                         setting.field("subject"),
                         setting.field("token")));
 
@@ -88,13 +89,13 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
         private static final String NAME = "[ -~]{0,255}";
         private static final String NAME_ADVICE = "give at most 255 printable ASCII characters";
 
-        static final StoredSettingSchema<Amqp> TYPE = Broker.schema(
+        static final StoredSettingSchema<Amqp> TYPE = BrokerSettings.schema(
                 "amqp",
                 List.of("exchange", "routing-key", "vhost"),
                 setting -> new Amqp(
                         setting.name(),
                         setting.field("tenants"),
-                        Broker.of(setting),
+                        BrokerSettings.of(setting),
                         setting.fields().getOrDefault("vhost", "/"),
                         setting.field("exchange"),
                         setting.field("routing-key")));

@@ -1,5 +1,9 @@
 package dev.anvil.gateway.background.event;
 
+import dev.anvil.broker.AmqpPublisher;
+import dev.anvil.broker.KafkaPublisher;
+import dev.anvil.broker.NatsPublisher;
+import dev.anvil.broker.Publisher;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;
@@ -51,9 +55,24 @@ final class Publishers implements AutoCloseable {
         try {
             return switch (target) {
                 case EventSettings.Webhook webhook -> message -> webhooks.post(webhook, message);
-                case EventTarget.Kafka kafka -> new KafkaPublisher(kafka, addresses, authorities);
-                case EventTarget.Nats nats -> new NatsPublisher(nats, addresses, authorities);
-                case EventTarget.Amqp amqp -> new AmqpPublisher(amqp, addresses, authorities);
+                case EventTarget.Kafka kafka ->
+                    new KafkaPublisher(
+                            "anvil-" + kafka.id().replace('/', '-'),
+                            kafka.broker(),
+                            kafka.topic(),
+                            kafka.mechanism(),
+                            addresses,
+                            authorities);
+                case EventTarget.Nats nats ->
+                    new NatsPublisher(nats.broker(), nats.subject(), nats.token(), addresses, authorities);
+                case EventTarget.Amqp amqp ->
+                    new AmqpPublisher(
+                            amqp.broker(),
+                            amqp.virtualHost(),
+                            amqp.exchange(),
+                            amqp.routingKey(),
+                            addresses,
+                            authorities);
             };
         } catch (IOException | GeneralSecurityException | TimeoutException | InterruptedException e) {
             throw new CompletionException(e);

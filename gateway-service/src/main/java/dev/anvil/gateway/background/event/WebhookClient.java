@@ -1,5 +1,6 @@
 package dev.anvil.gateway.background.event;
 
+import dev.anvil.broker.Publisher;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.outbound.OutboundHttpClient;
 import dev.anvil.gateway.background.event.EventSettings.Webhook;

@@ -2,6 +2,7 @@ package dev.anvil.gateway.background.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.broker.Publisher;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import java.io.DataInputStream;

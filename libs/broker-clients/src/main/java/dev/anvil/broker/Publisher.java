@@ -1,4 +1,4 @@
-package dev.anvil.gateway.background.event;
+package dev.anvil.broker;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /** A connection to a target, which several threads use at the same time. */
 @FunctionalInterface
-interface Publisher {
+public interface Publisher {
     /** The limit for connecting, and for the answer to a message. */
     Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -17,21 +17,21 @@ interface Publisher {
      * @param key the bucket and the key of the object
      */
     record Message(String id, String key, String json) {
-        byte[] body() {
+        public byte[] body() {
             return json.getBytes(StandardCharsets.UTF_8);
         }
     }
 
     /** The target works, but does not accept this message. */
     final class RefusedException extends IOException {
-        RefusedException(String reason) {
+        public RefusedException(String reason) {
             super(reason);
         }
     }
 
     /** The target failed while it processed the message. The cause can be the target or the message. */
     final class ProcessingException extends IOException {
-        ProcessingException(String reason) {
+        public ProcessingException(String reason) {
             super(reason);
         }
     }

@@ -1,4 +1,4 @@
-package dev.anvil.gateway.background.event;
+package dev.anvil.broker;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Address;
@@ -7,7 +7,6 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ListAddressResolver;
 import com.rabbitmq.client.ResolvedInetAddress;
-import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;
 import java.util.List;
@@ -15,24 +14,31 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.hc.client5.http.DnsResolver;
 
 /** Publishes persistent messages by AMQP 0-9-1, and waits until a queue has confirmed each of them. */
-final class AmqpPublisher implements Publisher {
+public final class AmqpPublisher implements Publisher {
     private static final int PERSISTENT = 2;
     private static final int MAX_RETURNED_BYTES = 1 << 20;
     private static final int TIMEOUT_MILLIS = (int) TIMEOUT.toMillis();
 
-    private final EventTarget.Amqp target;
+    private final String exchange;
+    private final String routingKey;
     private final Connection connection;
 
     /** A channel serves one thread at a time, so there are as many as messages were published at the same time. */
     private final Queue<Channel> idle = new ConcurrentLinkedQueue<>();
 
-    AmqpPublisher(EventTarget.Amqp target, LocalAddressFilter addresses, TrustedAuthorities authorities)
+    public AmqpPublisher(
+            Broker broker,
+            String virtualHost,
+            String exchange,
+            String routingKey,
+            DnsResolver addresses,
+            TrustedAuthorities authorities)
             throws IOException, TimeoutException {
-        Broker broker = target.broker();
         ConnectionFactory factory = new ConnectionFactory();
-        factory.setVirtualHost(target.virtualHost());
+        factory.setVirtualHost(virtualHost);
         factory.setConnectionTimeout(TIMEOUT_MILLIS);
         factory.setChannelRpcTimeout(TIMEOUT_MILLIS);
         factory.setMaxInboundMessageBodySize(MAX_RETURNED_BYTES);
@@ -53,7 +59,8 @@ final class AmqpPublisher implements Publisher {
                         endpoint.address(),
                         endpoint.server().port()))
                 .toList();
-        this.target = target;
+        this.exchange = exchange;
+        this.routingKey = routingKey;
         this.connection = factory.newConnection(null, new ListAddressResolver(servers), "anvil");
     }
 
@@ -73,7 +80,7 @@ final class AmqpPublisher implements Publisher {
                 .deliveryMode(PERSISTENT)
                 .messageId(message.id())
                 .build();
-        channel.basicPublish(target.exchange(), target.routingKey(), true, properties, message.body());
+        channel.basicPublish(exchange, routingKey, true, properties, message.body());
         try {
             if (!channel.waitForConfirms(TIMEOUT_MILLIS)) {
                 throw new IOException("the broker did not store the message; its queue may be full");
@@ -82,8 +89,8 @@ final class AmqpPublisher implements Publisher {
             throw new IOException("the broker did not confirm the message within " + TIMEOUT.toSeconds() + " s", e);
         }
         if (returned.get()) {
-            throw new IOException("no queue receives the routing key '" + target.routingKey() + "' from the exchange '"
-                    + target.exchange() + "'");
+            throw new IOException(
+                    "no queue receives the routing key '" + routingKey + "' from the exchange '" + exchange + "'");
         }
         idle.add(channel);
     }

@@ -1,4 +1,4 @@
-package dev.anvil.gateway.background.event;
+package dev.anvil.broker;
 
 import java.io.IOException;
 import java.lang.reflect.Constructor;

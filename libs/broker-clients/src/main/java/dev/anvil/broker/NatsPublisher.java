@@ -1,6 +1,5 @@
-package dev.anvil.gateway.background.event;
+package dev.anvil.broker;
 
-import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import io.nats.client.AuthenticationException;
@@ -21,19 +20,20 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes to a stream of NATS JetStream, which recognizes a repeated message by its id. */
-final class NatsPublisher implements Publisher {
+public final class NatsPublisher implements Publisher {
     private static final int MESSAGE_TOO_LARGE = 10_054;
 
     private final Connection connection;
     private final String subject;
 
-    NatsPublisher(EventTarget.Nats target, LocalAddressFilter addresses, TrustedAuthorities authorities)
+    public NatsPublisher(
+            Broker broker, String subject, String token, DnsResolver addresses, TrustedAuthorities authorities)
             throws IOException, GeneralSecurityException, InterruptedException {
-        Broker broker = target.broker();
         LastFailure failure = new LastFailure();
         Options.Builder options = Options.builder()
                 .connectionName("anvil")
@@ -57,10 +57,10 @@ final class NatsPublisher implements Publisher {
         }
         if (!broker.user().isEmpty()) {
             options.userInfo(broker.user(), broker.password());
-        } else if (!target.token().isEmpty()) {
-            options.token(target.token().toCharArray());
+        } else if (!token.isEmpty()) {
+            options.token(token.toCharArray());
         }
-        this.subject = target.subject();
+        this.subject = subject;
         try {
             this.connection = Nats.connect(options.build());
         } catch (AuthenticationException e) {

@@ -1,6 +1,5 @@
-package dev.anvil.gateway.background.event;
+package dev.anvil.broker;
 
-import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.X509TrustManager;
+import org.apache.hc.client5.http.DnsResolver;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -35,7 +35,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes to Kafka. The events of an object have the same key, and therefore the same partition. */
-final class KafkaPublisher implements Publisher {
+public final class KafkaPublisher implements Publisher {
     private static final int BUFFER_BYTES = 2 << 20;
     private static final int PROBE_TIMEOUT_MILLIS = 3_000;
     private static final int MAX_PROBE_RESPONSE_BYTES = 1 << 16;
@@ -49,15 +49,20 @@ final class KafkaPublisher implements Publisher {
     /** The client reports only a timeout if the name of a broker is refused or does not exist. */
     private volatile @Nullable UnknownHostException unusableBroker;
 
-    KafkaPublisher(EventTarget.Kafka target, LocalAddressFilter addresses, TrustedAuthorities authorities)
+    public KafkaPublisher(
+            String clientId,
+            Broker broker,
+            String topic,
+            String mechanism,
+            DnsResolver addresses,
+            TrustedAuthorities authorities)
             throws IOException, GeneralSecurityException {
-        Broker broker = target.broker();
         int timeout = (int) TIMEOUT.toMillis();
         Map<String, Object> options = new HashMap<>();
         options.put(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
                 findServer(broker, addresses, authorities).toString());
-        options.put(ProducerConfig.CLIENT_ID_CONFIG, "anvil-" + target.id().replace('/', '-'));
+        options.put(ProducerConfig.CLIENT_ID_CONFIG, clientId);
         options.put(ProducerConfig.ACKS_CONFIG, "all");
         options.put(ProducerConfig.LINGER_MS_CONFIG, 0);
         options.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
@@ -73,10 +78,8 @@ final class KafkaPublisher implements Publisher {
         }
         if (!broker.user().isEmpty()) {
             protocol = "SASL_" + protocol;
-            Class<?> login = target.mechanism().equals(EventTarget.Kafka.PLAIN)
-                    ? PlainLoginModule.class
-                    : ScramLoginModule.class;
-            options.put(SaslConfigs.SASL_MECHANISM, target.mechanism());
+            Class<?> login = mechanism.equals("PLAIN") ? PlainLoginModule.class : ScramLoginModule.class;
+            options.put(SaslConfigs.SASL_MECHANISM, mechanism);
             options.put(
                     SaslConfigs.SASL_JAAS_CONFIG,
                     "%s required username=%s password=%s;"
@@ -85,7 +88,7 @@ final class KafkaPublisher implements Publisher {
         options.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, protocol);
         options.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
         options.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
-        this.topic = target.topic();
+        this.topic = topic;
         this.producer = KafkaProducers.create(new ProducerConfig(options), host -> {
             try {
                 return addresses.resolve(host);
@@ -97,7 +100,7 @@ final class KafkaPublisher implements Publisher {
     }
 
     /** Returns a server that speaks Kafka's protocol. For any other, the client would report only a timeout. */
-    private static HostPort findServer(Broker broker, LocalAddressFilter addresses, TrustedAuthorities authorities)
+    private static HostPort findServer(Broker broker, DnsResolver addresses, TrustedAuthorities authorities)
             throws IOException {
         List<String> problems = new ArrayList<>();
         for (Broker.Endpoint endpoint : broker.resolve(addresses)) {
