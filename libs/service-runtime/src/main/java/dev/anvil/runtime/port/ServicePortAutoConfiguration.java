@@ -3,6 +3,7 @@ package dev.anvil.runtime.port;
 import static java.util.Objects.requireNonNull;
 
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
+import dev.anvil.runtime.credential.ClusterSecretSettings;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -50,7 +51,7 @@ class ServicePortAutoConfiguration {
     @Bean
     NettyGrpcServerFactory grpcServerFactory(
             GrpcServerProperties properties,
-            Environment environment,
+            ClusterSecretSettings settings,
             ServiceCredential credential,
             UnverifiedConnectionLimiter unverified,
             ObjectProvider<SocketAcceptor> socketAcceptor,
@@ -66,9 +67,7 @@ class ServicePortAutoConfiguration {
                 .keepAliveTimeout(requireNonNull(keepalive.getTimeout()).toMillis(), TimeUnit.MILLISECONDS));
         customizers.orderedStream().forEach(allCustomizers::add);
         // In `anvil up`, a service may call other nodes by TLS although its own port is only local and has none.
-        Optional<ClusterTls> tls = environment.getProperty(ClusterTls.ENABLED, Boolean.class, true)
-                ? Optional.of(clusterTls.getObject())
-                : Optional.empty();
+        Optional<ClusterTls> tls = settings.clusterTls() ? Optional.of(clusterTls.getObject()) : Optional.empty();
         Optional<SocketPort> sockets = Optional.ofNullable(socketAcceptor.getIfAvailable())
                 .map(acceptor -> new SocketPort(() -> Optional.of(acceptor), tls));
         sockets.ifPresent(_ -> allCustomizers.add(SocketPort::useDetachableChannels));

@@ -141,7 +141,7 @@ public final class RequestTracer implements AutoCloseable {
         ReceiverContext<UnaryOperator<@Nullable String>> request =
                 new ReceiverContext<>((carrier, key) -> carrier.apply(key), Kind.SERVER);
         request.setCarrier(headers);
-        Observation observation = Observation.createNotStarted("anvil.s3.request", () -> request, observations)
+        Observation observation = Observation.createNotStarted("s3.request", () -> request, observations)
                 .contextualName(name)
                 .highCardinalityKeyValue(REQUEST_ID, requestId);
         observation.observe(() -> {
