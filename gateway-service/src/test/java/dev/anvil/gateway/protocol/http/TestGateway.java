@@ -50,7 +50,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -132,7 +131,7 @@ public final class TestGateway implements AutoCloseable {
         context.close();
     }
 
-    @SpringBootConfiguration
+    // Without a stereotype, so that the component scan of the real application does not find it.
     @EnableAutoConfiguration
     @ComponentScan(
             basePackages = {
