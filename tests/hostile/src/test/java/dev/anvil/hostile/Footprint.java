@@ -3,13 +3,14 @@ package dev.anvil.hostile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The resources of a JVM process: memory, threads and file descriptors. */
-record Footprint(long residentMiB, long threads, long descriptors) {
+record Footprint(long residentMiB, long threads, long descriptors, long driveFiles) {
     private static final Pattern STATUS = Pattern.compile("(?m)^(VmRSS|Threads):\\s+(\\d+)");
     private static final Pattern HEAP = Pattern.compile("used (\\d+)K");
 
@@ -26,8 +27,27 @@ record Footprint(long residentMiB, long threads, long descriptors) {
             }
         }
         try (Stream<Path> descriptors = Files.list(proc.resolve("fd"))) {
-            return new Footprint(resident, threads, descriptors.count());
+            List<String> files = descriptors.map(Footprint::fileOf).toList();
+            long driveFiles = files.stream()
+                    .filter(file -> file.contains("/drives/drive-"))
+                    .distinct()
+                    .count();
+            return new Footprint(resident, threads, files.size(), driveFiles);
         }
+    }
+
+    private static String fileOf(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException _) {
+            // It was closed meanwhile.
+            return "";
+        }
+    }
+
+    /** Drives keep their segments and index files open, and the uploads of the honest client add to those. */
+    long descriptorsBesideStoredData() {
+        return descriptors - driveFiles;
     }
 
     /** Returns the size of the live heap after a full garbage collection. */

@@ -276,14 +276,15 @@ class HostileClientsIT {
         Footprint now = Footprint.of(attacked.handle());
         while (!end.hasPassed()
                 && (now.threads() > before.threads() + MORE_THREADS
-                        || now.descriptors() > before.descriptors() + MORE_DESCRIPTORS)) {
+                        || now.descriptorsBesideStoredData()
+                                > before.descriptorsBesideStoredData() + MORE_DESCRIPTORS)) {
             end.pause(ROUND_PAUSE);
             now = Footprint.of(attacked.handle());
         }
         assertThat(now.threads()).as("threads after the attack").isLessThanOrEqualTo(before.threads() + MORE_THREADS);
-        assertThat(now.descriptors())
+        assertThat(now.descriptorsBesideStoredData())
                 .as("file descriptors after the attack")
-                .isLessThanOrEqualTo(before.descriptors() + MORE_DESCRIPTORS);
+                .isLessThanOrEqualTo(before.descriptorsBesideStoredData() + MORE_DESCRIPTORS);
         long heap = Footprint.heapMiB(attacked.handle());
         while (!end.hasPassed() && heap >= MAX_LIVE_HEAP_AFTERWARDS_MIB) {
             end.pause(ROUND_PAUSE);
