@@ -118,6 +118,16 @@ public final class RequestBatcher<Q, R> {
         }
     }
 
+    /** Returns the number of callers for which a slow statement would wait. */
+    int recentCallers() {
+        lock.lock();
+        try {
+            return recentCallers;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private CallerDuty assignRole(BatchedRequest<Q, R> request) {
         lock.lock();
         try {
@@ -223,7 +233,9 @@ public final class RequestBatcher<Q, R> {
             long took = lastCompletion - began;
             statementNanos = Math.min(took, statementNanos + SLOW_STATEMENT_NANOS / 4);
             int callers = runningQueries + waiting.size() + (gathering ? 1 : 0);
-            recentCallers = Math.min(maxQueries, Math.max(callers, recentCallers - 1));
+            // If no other caller has come during the wait and the statement, a burst has ended.
+            int stillExpected = callers == 1 ? recentCallers / 2 : recentCallers - 1;
+            recentCallers = Math.min(maxQueries, Math.max(callers, stillExpected));
             runningQueries -= completedQueries;
             @Nullable BatchedRequest<Q, R> next = gathering ? null : waiting.poll();
             if (next == null) {

@@ -2,6 +2,7 @@ package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,6 +108,28 @@ class RequestBatcherTest {
         var _ = callers.submit(() -> batcher.execute(3));
 
         assertThat(nextStatement()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void aSingleCallerSoonStopsWaitingForABurstThatHasEnded() throws Exception {
+        RequestBatcher<Integer, Integer> batcher = new RequestBatcher<>(1, 32, Duration.ZERO, this::held, now::get);
+        List<Future<Integer>> burst = new ArrayList<>(List.of(callers.submit(() -> batcher.execute(0))));
+        nextStatement();
+        for (int waiting = 1; waiting < 32; waiting++) {
+            burst.add(callers.submit(() -> batcher.execute(1)));
+        }
+        await().until(() -> batcher.waiting() == 31);
+        mayEnd.release(100);
+        for (Future<Integer> caller : burst) {
+            caller.get();
+        }
+        assertThat(batcher.recentCallers()).isEqualTo(31);
+
+        for (int query = 0; query < 4; query++) {
+            batcher.execute(query);
+        }
+
+        assertThat(batcher.recentCallers()).isOne();
     }
 
     @Test
