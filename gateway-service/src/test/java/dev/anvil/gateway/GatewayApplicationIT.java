@@ -15,7 +15,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** Starts the service by its main method, with its own configuration file and without any other service. */
-@RunsIn(Level.CI)
+@RunsIn(Level.NODES)
 @DirtiesContext
 @SpringBootTest(
         useMainMethod = UseMainMethod.ALWAYS,

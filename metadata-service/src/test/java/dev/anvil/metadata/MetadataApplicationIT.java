@@ -31,7 +31,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /** Starts the service by its main method, with its own configuration file and without any other service. */
-@RunsIn(Level.CI)
+@RunsIn(Level.NODES)
 @DirtiesContext
 @SpringBootTest(
         useMainMethod = UseMainMethod.ALWAYS,
