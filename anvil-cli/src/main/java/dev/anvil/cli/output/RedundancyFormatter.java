@@ -29,7 +29,7 @@ public final class RedundancyFormatter {
             server.standbys().forEach(standby -> table.row("  copy", CatalogueFormatter.standby(standby)));
         }
         if (report.isKnown() && !report.isEphemeral()) {
-            table.row("last backup", backup(report.backup()));
+            table.row("last backup", backup(report));
         }
     }
 
@@ -50,9 +50,12 @@ public final class RedundancyFormatter {
                 + (repair.timeLeft().isZero() ? "" : ", done in about " + HumanReadableText.about(repair.timeLeft()));
     }
 
-    private static String backup(LastBackup backup) {
+    private static String backup(RedundancyReport report) {
+        LastBackup backup = report.backup();
         if (backup.isNotSetUp()) {
-            return "none by Anvil; `anvil up --backup-to FOLDER` creates one every day";
+            return report.catalogue().stream().anyMatch(CatalogueServer::isExternal)
+                    ? "none by Anvil; schedule `anvil backup create`, see docs/operations/backup.md"
+                    : "none by Anvil; `anvil up --backup-to FOLDER` creates one every day";
         }
         Instant time = backup.time();
         return time == null
