@@ -52,8 +52,8 @@ USER 10001:10001
 # Set this argument if the service uses another management port.
 ARG MANAGEMENT_PORT=20052
 ENV HEALTH_URL=http://127.0.0.1:${MANAGEMENT_PORT}/actuator/health/readiness
-HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-cp", "/app/service.jar", "dev.anvil.runtime.health.ReadinessProbeCommand"]
-ENTRYPOINT ["java", "@/app/jvm-options", "-jar", "/app/service.jar"]
+HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-cp", "/app/*", "dev.anvil.runtime.health.ReadinessProbeCommand"]
+ENTRYPOINT ["java", "@/app/jvm-options", "@/app/service-options"]
 
 # ---- All services ----------------------------------------------------------------------------------------------------
 
@@ -85,6 +85,20 @@ COPY ${RELEASE}/app/benchmarks.jar /tmp/benchmarks.jar
 COPY --chmod=755 standalone/training-run /tmp/training-run
 RUN HOME=/tmp /tmp/training-run /tmp/service.aot /tmp/data /app/service.jar /tmp/benchmarks.jar @/app/jvm-options \
     -Danvil.postgresql=/app/postgresql
+
+# Creates the AOT caches of the separate services, which deploy/images/build adds to their layers. A cache records the paths
+# and times of the jars. So each service's jar has a name of its own, and gets its final path and time in a separate stage.
+FROM all AS service-jars
+COPY target/images/*/*-service.jar /app/
+
+FROM service-jars AS trained-services
+ARG RELEASE
+COPY ${RELEASE}/app/benchmarks.jar /tmp/benchmarks.jar
+COPY --chmod=755 deploy/images/train-services /tmp/train-services
+RUN HOME=/tmp /tmp/train-services /tmp/benchmarks.jar /tmp/caches
+
+FROM scratch AS service-caches
+COPY --from=trained-services /tmp/caches /
 
 # Runs a node by default, which also accepts the variables of MinIO. For other commands: docker exec CONTAINER anvil status.
 FROM all AS anvil

@@ -29,6 +29,12 @@ class ImagesIT {
     /** The libraries for Kafka, NATS and AMQP. */
     private static final int BROKER_CLIENTS_MEGABYTES = 32;
 
+    /** Micrometer Tracing and OpenTelemetry. */
+    private static final int TRACING_MEGABYTES = 4;
+
+    /** The AOT cache of a separate service. */
+    private static final int CACHE_MEGABYTES = 140;
+
     private static final List<String> SERVICES =
             List.of("membership", "metadata", "storage-node", "gateway", "gc-worker", "console");
 
@@ -50,8 +56,16 @@ class ImagesIT {
             ANVIL_STORAGE_DRIVES=/drives/1
             ANVIL_CONSOLE_S3_ENDPOINT=http://127.0.0.1:9000
             ANVIL_CONSOLE_API_ENDPOINT=http://127.0.0.1:50051
-            JDK_JAVA_OPTIONS=-Xmx384m -XX:TieredStopAtLevel=1
+            JDK_JAVA_OPTIONS=-Xmx384m -XX:TieredStopAtLevel=1 -XX:AOTMode=on
             """.formatted("0123456789abcdef".repeat(4), KEY_ID, SECRET_KEY);
+
+    private static final String POSTGRESQL = """
+            PATH=/app/postgresql/bin:$PATH PGDATA=/data/postgresql
+            export PGDATA
+            initdb --username=anvil --encoding=UTF8 --no-locale --no-sync
+            echo 'host all all samenet trust' >> $PGDATA/pg_hba.conf
+            printf 'create database %s;\\n' anvil_global anvil_regional | postgres --single postgres
+            exec postgres -c listen_addresses='*'""";
 
     /** Docker mounts a tmpfs with noexec, and podman only on request. */
     private static final List<String> RESTRICTIONS =
@@ -130,26 +144,24 @@ class ImagesIT {
     @Test
     void imagesAreSmallAndShareTheirLowerLayers() throws Exception {
         List<String> shared = layers(IMAGE).subList(0, 2);
-        assertThat(megabytes(IMAGE)).isLessThan(700 + BROKER_CLIENTS_MEGABYTES);
+        assertThat(megabytes(IMAGE)).isLessThan(700 + BROKER_CLIENTS_MEGABYTES + TRACING_MEGABYTES);
         for (String service : SERVICES) {
             assertThat(layers(imageOf(service))).as(service).hasSize(3).startsWith(shared.toArray(String[]::new));
             assertThat(megabytes(imageOf(service)))
                     .as(service)
-                    .isLessThan(service.equals("gateway") ? 350 + BROKER_CLIENTS_MEGABYTES : 350);
+                    .isLessThan(350 + CACHE_MEGABYTES + (service.equals("gateway") ? BROKER_CLIENTS_MEGABYTES : 0));
         }
     }
 
-    /** The containers share the network of the first one, which runs PostgreSQL and the client. */
+    /**
+     * The containers share the network of the first one, which runs PostgreSQL and the client. With AOTMode=on, a
+     * service refuses to start without a valid cache.
+     */
     @Test
     void imagesOfTheServicesFormAStore() throws Exception {
         String database = CONTAINER + "-database";
         try {
-            start(database, "--net=none", "--entrypoint=sh", IMAGE, "-ec", """
-                    PATH=/app/postgresql/bin:$PATH PGDATA=/data/postgresql
-                    export PGDATA
-                    initdb --username=anvil --encoding=UTF8 --no-locale --no-sync
-                    printf 'create database %s;\\n' anvil_global anvil_regional | postgres --single postgres
-                    exec postgres""");
+            start(database, "--net=none", "--entrypoint=sh", IMAGE, "-ec", POSTGRESQL);
             for (String service : SERVICES) {
                 List<String> arguments = new ArrayList<>(List.of("--net=container:" + database));
                 SERVICE_VARIABLES.lines().forEach(variable -> arguments.add("--env=" + variable));
@@ -193,6 +205,46 @@ class ImagesIT {
         } finally {
             podman("rm", "-f", nodeName(1), nodeName(2));
             podman("volume", "rm", "-f", nodeName(1), nodeName(2));
+            podman("network", "rm", "-f", NETWORK);
+        }
+    }
+
+    /** Two nodes share a PostgreSQL of the operator, and find each other by variables alone. */
+    @Test
+    void publicAddressesAreEnoughToFormACluster() throws Exception {
+        String database = nodeName(3);
+        podman("network", "create", "--subnet=10.91.8.0/24", NETWORK);
+        try {
+            node(3, "-d", "--entrypoint=sh", IMAGE, "-ec", POSTGRESQL);
+            await(database, "cat /data/postgresql/postmaster.pid | grep ready");
+            for (int number = 1; number <= 2; number++) {
+                List<String> arguments = new ArrayList<>(List.of("-d"));
+                """
+                REGION=europe-west-1
+                GLOBAL_DATABASE_URL=postgres://anvil:unused@10.91.8.13:5432/anvil_global
+                REGIONAL_DATABASE_URL=postgres://anvil:unused@10.91.8.13:5432/anvil_regional
+                JWT_SECRET=%1$s
+                ANVIL_SECRET_ENCRYPTION_KEY=%1$s
+                ANVIL_CLUSTER_SECRET=%1$s
+                PUBLIC_ADDRS=/ip4/10.91.8.1%2$d/udp/7443/quic-v1
+                PUBLIC_GRPC_ADDR=http://10.91.8.1%2$d:50051
+                ENABLE_MDNS=false
+                """.formatted("0123456789abcdef".repeat(4), number)
+                        .lines()
+                        .forEach(variable -> arguments.add("--env=" + variable));
+                arguments.addAll(
+                        number == 1
+                                ? List.of(IMAGE, "anvil", "--init-cluster")
+                                : List.of("--env=BOOTSTRAP_ADDRS=/ip4/10.91.8.11/udp/7443/quic-v1", IMAGE));
+                node(number, arguments.toArray(String[]::new));
+                awaitStart(nodeName(number));
+            }
+            await(nodeName(1), "anvil admin nodes list | grep '10.91.8.12:50051'");
+            exec(nodeName(1), "anvil mb photos && seq 500000 | anvil cp - s3://photos/numbers");
+            assertThat(exec(nodeName(1), "anvil status")).contains("2 up");
+        } finally {
+            podman("rm", "-f", "--time=0", nodeName(1), nodeName(2), database);
+            podman("volume", "rm", "-f", nodeName(1), nodeName(2), database);
             podman("network", "rm", "-f", NETWORK);
         }
     }
