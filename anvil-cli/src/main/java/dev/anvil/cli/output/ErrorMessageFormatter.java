@@ -41,7 +41,7 @@ public final class ErrorMessageFormatter {
         return switch (status.getCode()) {
             case UNAVAILABLE ->
                 "the server is unreachable or not ready (" + rootCauseMessage(status.getCause(), description)
-                        + "). Check it with `anvil status`, and its address with --data, --profile or --endpoint";
+                        + "). Check that it runs, and its address in --data, --profile or --endpoint";
             case DEADLINE_EXCEEDED ->
                 "the server did not answer in time: see `anvil status`, and the log of the server";
             case UNAUTHENTICATED ->

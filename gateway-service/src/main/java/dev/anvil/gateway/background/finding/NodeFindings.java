@@ -110,8 +110,8 @@ final class NodeFindings {
                         "gc-worker",
                         Severity.BAD,
                         "No worker is running",
-                        "Nothing is repaired, and no space is freed. Start a gc-worker-service, or a node with the role"
-                                + " worker."))
+                        "Nothing is repaired, and no space is freed. Start or scale up the gc-worker-service, or start"
+                                + " a node with the role worker."))
                 : List.of();
     }
 

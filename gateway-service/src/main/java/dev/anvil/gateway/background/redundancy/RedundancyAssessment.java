@@ -206,8 +206,11 @@ final class RedundancyAssessment {
                     + ", but the catalogue needs two of its three members");
         }
         if (limitsDisks || own.nodes() < objects.nodes()) {
-            return Optional.of("The objects survive " + count(objects.disks(), "disk")
-                    + ", but the catalogue waits for only " + count(server.quorum(), "copy", "copies"));
+            return Optional.of(
+                    server.quorum() == 0
+                            ? copiesOf(server)
+                            : "The objects survive " + count(objects.disks(), "disk")
+                                    + ", but the catalogue waits for only " + count(server.quorum(), "copy", "copies"));
         }
         return own.zones() < objects.zones()
                 ? Optional.of("The objects survive " + count(objects.zones(), "zone")
@@ -424,7 +427,8 @@ final class RedundancyAssessment {
                     Severity.WARN,
                     copiesOf(server),
                     "No object can be read without it. Give it a standby, with synchronous_standby_names and"
-                            + " synchronous_commit = on. A managed server may have one that Anvil cannot see."));
+                            + " synchronous_commit = on, or use postgresql.mode=cloudnativepg in the Helm chart."
+                            + " A managed server may have one that Anvil cannot see."));
         } else if (server.unverifiedStandbys() > 0) {
             findings.add(new Finding(
                     Kind.CATALOGUE_COPIES,
