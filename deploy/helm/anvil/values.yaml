@@ -44,6 +44,8 @@ compact:
     limits: { memory: 2Gi }
   # Never runs two pods on one machine, whose loss would stop the store. Set false to try it on one machine.
   separateMachines: true
+  # Stops the store, but keeps the pods, for commands such as `anvil backup restore`.
+  maintenance: false
 
 secrets:
   # The name of a Secret with the keys cluster-secret, jwt-secret, encryption-key, admin-client-id and

@@ -167,10 +167,11 @@ capabilities:
 {{ include "anvil.name" (dict "root" . "component" "membership") }}-any:50081
 {{- end -}}
 
+{{/* Further pods find each other through the first three, which therefore need no restart when one is added. */}}
 {{- define "anvil.bootstrapAddresses" -}}
 {{- $addresses := list -}}
 {{- $name := include "anvil.name" (dict "root" . "component" "membership") -}}
-{{- range $i := until (int .Values.membership.replicas) -}}
+{{- range $i := until (min 3 .Values.membership.replicas | int) -}}
 {{- $addresses = append $addresses (printf "/dns4/%s-%d.%s.%s.svc/udp/7443/quic-v1" $name $i $name $.Release.Namespace) -}}
 {{- end -}}
 {{ join "," $addresses }}

@@ -4,6 +4,19 @@
 
 {{- /* For each value or section that is not used, the reason. */}}
 {{- $unused := dict }}
+{{- if $v.secrets.existing }}
+{{- range $key := keys (omit $v.secrets "existing") }}
+{{- $_ := set $unused (printf "secrets.%s" $key) "with secrets.existing, whose values are used" }}
+{{- end }}
+{{- end }}
+{{- range $name := list "ingress" "gatewayApi" "adminGateway" }}
+{{- if not (get $v $name).enabled }}
+{{- $_ := set $unused $name (printf "without %s.enabled=true" $name) }}
+{{- end }}
+{{- end }}
+{{- if not (include "anvil.applies" .) }}
+{{- $_ := set $unused "apply" "without apply.manifest or apply.existingConfigMap" }}
+{{- end }}
 {{- if $v.compact.enabled }}
 {{- $reason := "with compact.enabled, whose pods are configured in `compact`" }}
 {{- range list "adminGateway" "backup" "gcWorker" "membership" "metadata" "postgresql.mode" "postgresql.maxConnections" "postgresql.bundled.storage" "postgresql.bundled.resources" "postgresql.cloudnativepg" "postgresql.external" "sharedCache" "storage" "tls.clients" "tls.services" }}
@@ -23,7 +36,12 @@
 {{- range $name := list "gateway" "metadata" "gcWorker" }}
 {{- if (get $v $name).autoscaling.enabled }}
 {{- $_ := set $unused (printf "%s.replicas" $name) (printf "with %s.autoscaling, which has min and max" $name) }}
+{{- else }}
+{{- $_ := set $unused (printf "%s.autoscaling" $name) (printf "without %s.autoscaling.enabled=true" $name) }}
 {{- end }}
+{{- end }}
+{{- if not $v.console.enabled }}
+{{- $_ := set $unused "console" "without console.enabled=true" }}
 {{- end }}
 {{- if not $v.backup.to }}
 {{- $_ := set $unused "backup" "without backup.to, so there would be no backups" }}

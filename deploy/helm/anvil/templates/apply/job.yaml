@@ -1,5 +1,7 @@
 {{- $v := .Values.apply }}
-{{- if include "anvil.applies" . }}
+{{- /* Helm would wait in vain for this Job while the store is stopped for a restore. */}}
+{{- $stopped := or .Values.compact.maintenance (eq (int .Values.metadata.replicas) 0) }}
+{{- if and (include "anvil.applies" .) (not $stopped) }}
 {{- $c := dict "root" . "component" "apply" "values" $v "foreign" true }}
 {{- if and $v.manifest $v.existingConfigMap }}
 {{- fail "apply.manifest and apply.existingConfigMap are both set: remove one of them" }}

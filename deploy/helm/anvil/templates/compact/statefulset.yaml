@@ -28,9 +28,6 @@ spec:
   serviceName: {{ $full }}-nodes
   # No pod becomes ready alone.
   podManagementPolicy: Parallel
-  # A replaced pod has a new address, but DNS, Java and gRPC each keep the old one for up to 30 seconds. The others must
-  # reach its drives before an upgrade stops the next pod.
-  minReadySeconds: 90
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
@@ -48,7 +45,11 @@ spec:
           image: {{ include "anvil.image" $c }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
+          {{- if $v.maintenance }}
+          command: [sleep, infinity]
+          {{- else }}
           args: [up]
+          {{- end }}
           env:
             {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "shutdownDelay" .Values.gateway.shutdownDelay) | nindent 12 }}
             {{- include "anvil.zone" . | nindent 12 }}
@@ -89,6 +90,7 @@ spec:
             - { name: console, containerPort: 9001 }
             - { name: management, containerPort: 20052 }
             - { name: gossip, containerPort: 7443, protocol: UDP }
+          {{- if not $v.maintenance }}
           # No HTTP port answers before there is a primary, so a pod may wait a day for the others. It writes anvil.env
           # at the end of its start. An upgrade also waits while one of its drives is loading.
           startupProbe:
@@ -104,6 +106,7 @@ spec:
             failureThreshold: 28800
           # Upgrades and evictions must not take a second pod while this one is still copying the catalogue.
           {{- omit (include "anvil.probes" . | replace "/readiness" "/rollout" | fromYaml) "startupProbe" | toYaml | nindent 10 }}
+          {{- end }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }

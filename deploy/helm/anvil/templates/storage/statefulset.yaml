@@ -58,6 +58,9 @@ spec:
   {{- if gt (len $sets) 1 }}
   # Rolling updates would stop a pod of every set at once. Delete them one by one (docs/operations/kubernetes.md).
   updateStrategy: { type: OnDelete }
+  {{- else }}
+  # If this is omitted, Kubernetes adds a field that prevents a later change to OnDelete.
+  updateStrategy: { type: RollingUpdate }
   {{- end }}
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:

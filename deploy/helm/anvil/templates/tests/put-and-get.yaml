@@ -35,8 +35,8 @@ spec:
         - |
           {{- if .Values.tls.clients }}
           # The certificate is valid for the public name, not for the name of the Service.
-          aws() { command aws --no-verify-ssl "$@"; }
           {{- end }}
+          aws() { command aws --endpoint-url "$AWS_ENDPOINT_URL_S3"{{ if .Values.tls.clients }} --no-verify-ssl{{ end }} "$@"; }
           bucket=helm-test-$(date +%s)
           date > /tmp/put
           aws s3 mb "s3://$bucket"

@@ -580,7 +580,7 @@ spec:
     - { name: gossip, port: 7443, targetPort: gossip, protocol: UDP }
 ---
 # Source: anvil/templates/membership/service.yaml
-# The other services register with any pod that is ready.
+# The other services register with any pod, and try again if it does not answer.
 apiVersion: v1
 kind: Service
 metadata:
@@ -593,6 +593,9 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: anvil-0.1.0
 spec:
+  # For a Service without endpoints, kube-proxy rejects connections in a way that keeps Netty's thread busy for a second.
+  # At the start of a cluster, all waiting pods would then take the processors from the membership services.
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: anvil
     app.kubernetes.io/instance: anvil
@@ -1356,6 +1359,8 @@ spec:
   replicas: 6
   serviceName: anvil-storage
   podManagementPolicy: Parallel
+  # If this is omitted, Kubernetes adds a field that prevents a later change to OnDelete.
+  updateStrategy: { type: RollingUpdate }
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
     matchLabels:

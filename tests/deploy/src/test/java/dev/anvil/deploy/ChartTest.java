@@ -200,7 +200,6 @@ class ChartTest {
         var set = named(objects, StatefulSet.class, "anvil").getSpec();
         assertThat(set.getReplicas()).isEqualTo(3);
         assertThat(set.getPodManagementPolicy()).isEqualTo("Parallel");
-        assertThat(set.getMinReadySeconds()).isGreaterThanOrEqualTo(90);
         assertThat(named(objects, Service.class, set.getServiceName()).getSpec().getPublishNotReadyAddresses())
                 .isTrue();
         assertThat(named(objects, Service.class, "anvil-gateway").getSpec().getSelector())

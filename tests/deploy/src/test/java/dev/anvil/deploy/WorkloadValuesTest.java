@@ -186,6 +186,22 @@ class WorkloadValuesTest {
         }
     }
 
+    @Test
+    void furtherMembershipPodsRestartNone() {
+        assertThat(pods(Chart.renderWith("membership.replicas=5")))
+                .isEqualTo(pods(Chart.renderWith("membership.replicas=3")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"compact.enabled=true, compact.maintenance=true", "gateway.adminApi=true, metadata.replicas=0"})
+    void aStoppedStoreHasNoJobThatWouldWaitForIt(String layout, String stop, @TempDir Path copies) throws IOException {
+        String manifest = "apply.existingConfigMap=mine";
+        assertThat(Chart.renderWithHooks(copies.resolve("running"), layout, manifest))
+                .contains("kind: Job");
+        assertThat(Chart.renderWithHooks(copies.resolve("stopped"), layout, manifest, stop))
+                .doesNotContain("kind: Job");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "compact.enabled=true, storage.drives.size=2Ti, storage.drives.size does not apply with compact.enabled",
@@ -195,6 +211,11 @@ class WorkloadValuesTest {
         "gateway.autoscaling.enabled=true, gateway.replicas=3, which has min and max",
         "postgresql.mode=bundled, postgresql.external.globalUrl=postgres://db, without postgresql.mode=external",
         "postgresql.mode=bundled, postgresql.cloudnativepg.instances=5, without postgresql.mode=cloudnativepg",
+        "secrets.existing=mine, secrets.jwtSecret=0123456789abcdef0123456789abcdef, with secrets.existing",
+        "ingress.enabled=false, ingress.tlsSecret=mine, without ingress.enabled=true",
+        "console.enabled=false, console.replicas=3, without console.enabled=true",
+        "gateway.autoscaling.enabled=false, gateway.autoscaling.max=3, without gateway.autoscaling.enabled=true",
+        "apply.prune=true, apply.prune=true, without apply.manifest",
         "backup.keep=3, backup.keep=3, there would be no backups",
         "metadata.replicas=15, metadata.poolSize=16, raise postgresql.maxConnections"
     })
