@@ -1,4 +1,5 @@
-# Uploads and downloads objects one by one through the gateways' Service, and reports the results.
+# Writes objects through the gateways' Service, and reads the newest one and older ones. It repeats no request, and prints
+# one line for each: "ok", "failed" with the reason, or "wrong" if the content differs.
 apiVersion: v1
 kind: Pod
 metadata: { name: client }
@@ -13,23 +14,37 @@ spec:
       imagePullPolicy: IfNotPresent
       securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
       env:
-        - { name: HOME, value: /tmp }
-        - { name: AWS_DEFAULT_REGION, value: us-east-1 }
-        - { name: AWS_ENDPOINT_URL_S3, value: "http://anvil-gateway:9000" }
-        - name: AWS_ACCESS_KEY_ID
+        - name: KEY
           valueFrom: { secretKeyRef: { name: anvil-secrets, key: admin-client-id } }
-        - name: AWS_SECRET_ACCESS_KEY
+        - name: SECRET
           valueFrom: { secretKeyRef: { name: anvil-secrets, key: admin-client-secret } }
-      command: [sh, -uc]
+      command: [bash, -uc]
       args:
         - |
-          aws s3 mb s3://pods
-          n=0
-          while :; do
-            n=$((n + 1))
-            head -c $((n % 5 * 700000 + 1000)) /dev/urandom > /tmp/put
-            rm -f /tmp/got
-            aws s3 cp --quiet /tmp/put s3://pods/$n && aws s3 cp --quiet s3://pods/$n /tmp/got
-            if [ "$(sha256sum < /tmp/put)" = "$(sha256sum < /tmp/got)" ]; then echo "same $n"; else echo "other $n"; fi
+          cd /tmp
+          cat > functions << 'END'
+          # Small objects are in the catalogue, medium ones are copied, and large ones are erasure-coded.
+          sizes=(500 20000 20000 150000 1200000)
+          got=$(mktemp)
+          content() { seq "$1" 99999999 | head -c "${sizes[$1 % 5]}"; }
+          request() {
+            error=$(curl -fsS --max-time 60 --aws-sigv4 aws:amz:us-east-1:s3 --user "$KEY:$SECRET" \
+              -H x-amz-content-sha256:UNSIGNED-PAYLOAD "http://anvil-gateway:9000/pods$2" "${@:3}" 2>&1) && return
+            echo "failed $1 $2 at $(date +%T): $error"
+            return 1
+          }
+          put() { content "$1" > put && request PUT "/$1" --upload-file put && echo "$1" >> stored && echo "ok PUT $1"; }
+          get() {
+            request GET "/$1" --output "$got" || return
+            if [ "$(sha256sum < "$got")" = "$(content "$1" | sha256sum)" ]; then echo "ok GET $1"; else echo "wrong $1"; fi
+          }
+          END
+          . ./functions
+          request PUT "" -X PUT
+          for ((n = 1; ; n++)); do
+            while [ -e pause ]; do touch paused; sleep 0.2; done
+            put $n && get $n
+            for old in $(shuf -n 3 stored); do get "$old"; done
+            sleep 0.5
           done
       resources: { requests: { cpu: 50m, memory: 128Mi }, limits: { memory: 512Mi } }

@@ -1,15 +1,17 @@
 package dev.anvil.deploy;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.testkit.Checkout;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.LocalPortForward;
-import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,20 +19,74 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** A namespace of a cluster that runs pods, with a suite in it. */
+/**
+ * A namespace of a Kubernetes that runs pods. It is started by {@code tests/deploy/kubernetes}, unless
+ * {@code -Danvil.kubeconfig=PATH} names a test cluster with the images of the chart and a default storage class.
+ */
 final class Cluster implements AutoCloseable {
     private static final int API_PORT = 50051;
     private static final String SECRETS = "anvil-secrets";
+    private static final Duration COMMAND_LIMIT = Duration.ofMinutes(20);
 
     private final String namespace;
+    private final Path kubeconfig;
+    private final Optional<Process> kubernetes;
     private final KubernetesClient client;
 
-    Cluster(Path kubeconfig, String namespace) {
+    /** @param folder for the files of a Kubernetes on this machine */
+    Cluster(Path folder, String namespace) throws IOException, InterruptedException {
         this.namespace = namespace;
+        String given = System.getProperty("anvil.kubeconfig", "");
+        this.kubeconfig = (given.isEmpty() ? folder.resolve("kubeconfig") : Path.of(given)).toAbsolutePath();
+        this.kubernetes = given.isEmpty() ? Optional.of(startKubernetes(folder)) : Optional.empty();
         this.client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(DeployFolder.read(kubeconfig)))
                 .build();
+        run("kubectl create namespace anvil");
+    }
+
+    private Process startKubernetes(Path folder) throws IOException, InterruptedException {
+        Path log = folder.resolve("output");
+        String script = Checkout.root().resolve("tests/deploy/kubernetes").toString();
+        Process process = new ProcessBuilder(script, folder.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+        Commands.await(
+                COMMAND_LIMIT, () -> DeployFolder.read(log), () -> !process.isAlive() || Files.exists(kubeconfig));
+        assertThat(process.isAlive()).as(DeployFolder.read(log)).isTrue();
+        return process;
+    }
+
+    /** Runs commands of the documents, which name the namespace {@code anvil}, in that of the test. */
+    String run(String script) throws IOException, InterruptedException {
+        return Commands.run(
+                Map.of("KUBECONFIG", kubeconfig.toString()),
+                "env",
+                "--chdir=" + Checkout.root(),
+                "timeout",
+                COMMAND_LIMIT.toSeconds() + "s",
+                "bash",
+                "-ec",
+                script.replaceAll("(-n|namespace) anvil\\b", "$1 " + namespace));
+    }
+
+    /** Starts another store, at {@code http://backups:9000/backups}. The Secret {@code backups} has its key. */
+    void startStoreForBackups() throws IOException, InterruptedException {
+        run("kubectl -n anvil create -f tests/deploy/src/test/resources/pods/backups.yaml");
+        run("kubectl -n anvil wait --for=condition=Ready pod/backups --timeout=10m");
+    }
+
+    /** Returns the name of the backup that this output of {@code anvil backup create} reports. */
+    static String backupIn(String output) {
+        Matcher name = Pattern.compile("[\\d-]{10}T\\d{6}Z-[0-9a-f-]{17}").matcher(output);
+        assertThat(name.find()).as(output).isTrue();
+        return name.group();
     }
 
     void await(Duration limit, Commands.Condition condition) throws IOException, InterruptedException {
@@ -69,39 +125,9 @@ final class Cluster implements AutoCloseable {
         client.resource(yaml).inNamespace(namespace).create();
     }
 
-    /** Returns whether a process in this pod can open a connection. */
-    boolean reaches(String pod, String host, int port) {
-        String open = "timeout 3 bash -c '</dev/tcp/%s/%d'".formatted(host, port);
-        try (ExecWatch run = client.pods()
-                .inNamespace(namespace)
-                .withName(pod)
-                .redirectingError()
-                .exec("bash", "-c", open)) {
-            return run.exitCode().join() == 0;
-        }
-    }
-
     /** Kills the pod without a signal for a regular shutdown. */
     void kill(String pod) {
         client.pods().inNamespace(namespace).withName(pod).withGracePeriod(0).delete();
-    }
-
-    int replicas(String statefulSet) {
-        StatefulSet set = client.apps()
-                .statefulSets()
-                .inNamespace(namespace)
-                .withName(statefulSet)
-                .get();
-        return set.getSpec().getReplicas();
-    }
-
-    /** Changes the number of replicas like {@code kubectl scale}. */
-    void scale(String statefulSet, int replicas) {
-        client.apps()
-                .statefulSets()
-                .inNamespace(namespace)
-                .withName(statefulSet)
-                .scale(replicas);
     }
 
     /** Runs the command of this checkout as an administrator of the suite. */
@@ -122,7 +148,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    String secret(String key) {
+    private String secret(String key) {
         String encoded = client.secrets()
                 .inNamespace(namespace)
                 .withName(SECRETS)
@@ -132,20 +158,15 @@ final class Cluster implements AutoCloseable {
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
-    long claims() {
-        return client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .list()
-                .getItems()
-                .size();
-    }
-
-    void deleteNamespace() {
-        client.namespaces().withName(namespace).delete();
-    }
-
     @Override
-    public void close() {
-        client.close();
+    public void close() throws InterruptedException {
+        try (client) {
+            client.namespaces().withName(namespace).delete();
+        } finally {
+            if (kubernetes.isPresent()) {
+                kubernetes.get().destroy();
+                kubernetes.get().waitFor();
+            }
+        }
     }
 }

@@ -58,6 +58,7 @@ public enum Level {
     PACKAGES("the packages of a release, and its chart at an API server of Kubernetes"),
     IMAGES("the images of a release"),
     COMPOSE("the compose files"),
+    PODS("both modes of the chart in Kubernetes, through the tasks of an operator"),
 
     BY_HAND("benchmarks and tools, which run only if they are named");
 
