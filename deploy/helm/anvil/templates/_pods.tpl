@@ -75,7 +75,14 @@ enableServiceLinks: false
 
 {{/* Each of the next helpers continues a list. They take the dict of the workload and the indentation. */}}
 {{- define "anvil.extraVolumes" -}}
-{{- with (include "anvil.podValues" (first .) | fromYaml).extraVolumes }}{{ toYaml . | nindent (last $) }}{{ end }}
+{{- with (include "anvil.podValues" (first .) | fromYaml).extraVolumes }}
+{{- range . }}
+{{- if regexMatch "^(tmp|run|data|drive-[0-9]+|databases|manifest|services-tls|clients-tls|trusted-authorities)$" .name }}
+{{- fail (printf "extraVolumes: the chart has a volume of its own with the name %s. Choose another name" .name) }}
+{{- end }}
+{{- end }}
+{{- toYaml . | nindent (last $) }}
+{{- end }}
 {{- end -}}
 
 {{- define "anvil.extraVolumeMounts" -}}

@@ -71,6 +71,17 @@
 {{- include "anvil.requireDefault" (dict "path" $path "value" $value "default" $default "reason" $reason) }}
 {{- end }}
 
+{{- range $name := list "gateway" "metadata" "membership" }}
+{{- $service := get $v $name }}
+{{- $scaling := $service.autoscaling | default (dict "enabled" false) }}
+{{- $pods := int (ternary $scaling.min $service.replicas $scaling.enabled) }}
+{{- $evicted := int $service.disruptionBudget.maxUnavailable }}
+{{- /* A budget of one is accepted for a single pod, because its machine could otherwise never be drained. */}}
+{{- if and (gt $evicted 1) (ge $evicted $pods) (gt $pods 0) }}
+{{- fail (printf "%s.disruptionBudget.maxUnavailable: all %d pods could be evicted at once. Choose a lower number" $name $pods) }}
+{{- end }}
+{{- end }}
+
 {{- if and (ne $pg.mode "external") (not $v.compact.enabled) }}
 {{- /* Two more pods can exist during an update, and each has two connections beside its pool. */}}
 {{- $pods := int (ternary $v.metadata.autoscaling.max $v.metadata.replicas $v.metadata.autoscaling.enabled) }}

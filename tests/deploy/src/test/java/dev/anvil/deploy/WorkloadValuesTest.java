@@ -216,6 +216,9 @@ class WorkloadValuesTest {
         "console.enabled=false, console.replicas=3, without console.enabled=true",
         "gateway.autoscaling.enabled=false, gateway.autoscaling.max=3, without gateway.autoscaling.enabled=true",
         "apply.prune=true, apply.prune=true, without apply.manifest",
+        "membership.replicas=3, membership.disruptionBudget.maxUnavailable=3, all 3 pods could be evicted",
+        "gateway.autoscaling.enabled=true, gateway.disruptionBudget.maxUnavailable=2, all 2 pods could be evicted",
+        "compact.enabled=true, pods.extraVolumes[0].name=data, a volume of its own with the name data",
         "backup.keep=3, backup.keep=3, there would be no backups",
         "metadata.replicas=15, metadata.poolSize=16, raise postgresql.maxConnections"
     })

@@ -23,6 +23,7 @@ import org.springframework.util.StringUtils;
 
 /** The findings about nodes and their drives. The subject of a drive is {@code NODE:FOLDER}. */
 final class NodeFindings {
+    private static final String WORKER = "gc-worker";
     private static final Set<NodeInfo.State> UNREACHABLE_STATES =
             Set.of(NodeInfo.State.SUSPECT, NodeInfo.State.DOWN, NodeInfo.State.LOST);
 
@@ -72,8 +73,7 @@ final class NodeFindings {
     }
 
     private static boolean isStatelessService(NodeInfo node) {
-        return node.roles().size() == 1
-                && Set.of("gateway", "metadata", "gc-worker").containsAll(node.roles());
+        return node.roles().size() == 1 && Set.of("gateway", "metadata", WORKER).containsAll(node.roles());
     }
 
     /** A service that was killed stays in the list for minutes, even if another one has long taken its place. */
@@ -104,15 +104,30 @@ final class NodeFindings {
         boolean hasStarted = !cluster.getSettling()
                 && running("gateway", nodes).stream()
                         .anyMatch(gateway -> gateway.since().plus(START_TIME).isBefore(now));
-        return hasStarted && running("gc-worker", nodes).isEmpty()
+        return hasStarted && running(WORKER, nodes).isEmpty()
                 ? List.of(new Finding(
                         Kind.SERVICE_MISSING,
-                        "gc-worker",
+                        WORKER,
                         Severity.BAD,
                         "No worker is running",
                         "Nothing is repaired, and no space is freed. Start or scale up the gc-worker-service, or start"
                                 + " a node with the role worker."))
                 : List.of();
+    }
+
+    /** Workers also report which drives have returned, so without one the advice for degraded objects is outdated. */
+    static void blameMissingWorker(List<Finding> findings) {
+        if (findings.stream()
+                .anyMatch(finding -> finding.kind() == Kind.SERVICE_MISSING
+                        && finding.subject().equals(WORKER))) {
+            findings.replaceAll(finding -> finding.kind() == Kind.OBJECTS_DEGRADED
+                    ? new Finding(
+                            finding.kind(),
+                            finding.severity(),
+                            finding.title(),
+                            "This does not change until a worker runs. Do not remove a drive or stop a node.")
+                    : finding);
+        }
     }
 
     private static Optional<Finding> maintenanceOf(NodeInfo node, String subject, ClusterView cluster) {
@@ -137,7 +152,10 @@ final class NodeFindings {
         }
         String removal = " If it is gone for good, add a replacement, and then run `anvil admin nodes decommission "
                 + node.nodeId() + " --accept-loss`.";
-        return "Start the node again." + (allReadable && node.state() == NodeInfo.State.LOST ? removal : "") + risk;
+        String start = node.roles().size() == 1
+                ? "Find out why its pod, container or service does not run, and read its log."
+                : "Start the node again.";
+        return start + (allReadable && node.state() == NodeInfo.State.LOST ? removal : "") + risk;
     }
 
     /** All services of a process announce the same text. That of an unreachable node is outdated. */

@@ -84,6 +84,18 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void degradedObjectsGiveNoAdviceAboutDrivesWhileNoWorkerRuns() {
+        Node gateway = service(Role.ROLE_GATEWAY, NodeState.NODE_STATE_UP, 60);
+        redundancy =
+                report(State.DEGRADED, "", new Finding(Kind.OBJECTS_DEGRADED, Severity.WARN, "Some", "Remove it."));
+        services = List.of(gateway);
+        assertThat(collector.collect().getLast().text()).contains("until a worker runs");
+
+        services = List.of(gateway, service(Role.ROLE_GC_WORKER, NodeState.NODE_STATE_UP, 0));
+        assertThat(collector.collect().getLast().text()).endsWith("Remove it.");
+    }
+
+    @Test
     void aKilledServiceIsAWarningUntilAnotherHasStarted() {
         Node killed = service(Role.ROLE_METADATA, NodeState.NODE_STATE_DOWN, 60);
         Node old = service(Role.ROLE_METADATA, NodeState.NODE_STATE_UP, 3_600);
@@ -146,7 +158,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
         redundancy = report(RedundancyReport.State.UNREADABLE, "3 objects are unreadable");
         assertThat(collector.collect().getFirst().text())
-                .contains("Start the node again")
+                .contains("Find out why its pod")
                 .doesNotContain("--accept-loss");
 
         redundancy = report(State.DEGRADED, "", new Finding(Kind.COUNTING, Severity.INFO, "Half is counted", ""));
