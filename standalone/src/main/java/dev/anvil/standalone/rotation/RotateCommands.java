@@ -3,6 +3,10 @@ package dev.anvil.standalone.rotation;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.postgres.DatabaseUrls;
@@ -13,6 +17,7 @@ import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.peer.RotationCatalogue;
 import dev.anvil.standalone.setting.EnvironmentSecrets;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
 import io.grpc.Channel;
@@ -25,8 +30,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -252,21 +259,33 @@ public final class RotateCommands {
             description = "After a rotation by hand, encrypt the keys of objects with the new encryption key.",
             footer = {
                 "",
-                "Reads GLOBAL_DATABASE_URL, REGIONAL_DATABASE_URL, ANVIL_SECRET_ENCRYPTION_KEY and",
-                "ANVIL_SECRET_DECRYPTION_KEYS, the variables of the metadata service."
+                "Run it on a running node. For separate services, set GLOBAL_DATABASE_URL, REGIONAL_DATABASE_URL,",
+                "ANVIL_SECRET_ENCRYPTION_KEY and ANVIL_SECRET_DECRYPTION_KEYS as for the metadata service."
             })
     static final class OfDataKeys implements Callable<Integer> {
+        @Option(
+                names = "--data",
+                paramLabel = "DIR",
+                defaultValue = DataFolder.DEFAULT,
+                description = "The data folder of a running node (default: ${DEFAULT-VALUE}).")
+        private Path data = DataFolder.defaultPath(System.getenv());
+
         @Override
-        public Integer call() throws SQLException, InterruptedException {
+        public Integer call() throws IOException, SQLException, InterruptedException {
             quietenLog();
             SecretKind kind = SecretKind.ENCRYPTION_KEY;
+            Map<String, String> variables = variables();
             SecretState keys = SecretState.in(
-                    WrappedKeys.of(System.getenv())
-                            .unwrap(EnvironmentSecrets.of(System.getenv()).values()),
+                    WrappedKeys.of(variables)
+                            .unwrap(EnvironmentSecrets.of(variables).values()),
                     kind);
-            Optional<DatabaseUrls> databases = DatabaseUrls.of(System.getenv());
-            if (databases.isEmpty() || keys.current().isEmpty() || keys.others().isEmpty()) {
-                throw new CommandFailure("set the four variables that --help names");
+            Optional<DatabaseUrls> databases = DatabaseUrls.of(variables);
+            if (databases.isEmpty() || keys.current().isEmpty()) {
+                throw new CommandFailure("no node with the catalogue runs in " + data + ": give its data folder with"
+                        + " --data DIR, or set the four variables that --help names");
+            }
+            if (keys.others().isEmpty()) {
+                throw new CommandFailure("there is no former key: set " + InstanceVariables.SECRET_DECRYPTION_KEYS);
             }
             try (PostgresSession global = PostgresSession.open(databases.get().global())) {
                 // With a key that the services lack, the objects would become unreadable.
@@ -278,6 +297,20 @@ public final class RotateCommands {
             }
             rewrap(databases.get().regional(), keys, new StartupProgress(System.out));
             return 0;
+        }
+
+        /** Only a running node knows the URLs of its included PostgreSQL. */
+        private Map<String, String> variables() throws IOException {
+            DataFolder folder = new DataFolder(data);
+            if (DatabaseUrls.of(System.getenv()).isPresent()
+                    || InstanceLock.holder(folder).isEmpty()) {
+                return System.getenv();
+            }
+            DataFolderOwner.require(folder);
+            Map<String, String> variables =
+                    new HashMap<>(RememberedOptions.read(folder).addTo(System.getenv()));
+            variables.putAll(EnvFile.valuesIn(folder.nodeEnv()));
+            return variables;
         }
     }
 

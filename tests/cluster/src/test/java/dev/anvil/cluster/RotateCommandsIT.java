@@ -118,10 +118,7 @@ class RotateCommandsIT {
             assertThat(byHand.run(Checkout.anvil(), "rotate", "data-keys").output())
                     .contains("not the current key");
             documented(node, "admin keys reencrypt").succeeded();
-            assertThat(byHand.run(Checkout.anvil(), "rotate", "data-keys")
-                            .succeeded()
-                            .output())
-                    .contains("again: 4");
+            assertThat(node.run("rotate", "data-keys").succeeded().output()).contains("again: 4");
             try (S3Client s3 = node.client()) {
                 checkObjects.accept(s3);
             }
