@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -130,12 +131,7 @@ class FailoverCampaignIT {
                 .isEmpty();
         for (Result result : results) {
             MachineFault fault = result.fault();
-            if (fault != MachineFault.POWER_FAILURE_OF_ALL) {
-                Latency.assertAtMost(
-                        "The pause of " + fault,
-                        result.pause(),
-                        fault == MachineFault.PLANNED_STOP ? MAX_PLANNED_PAUSE : MAX_PAUSE);
-            }
+            limitOf(fault).ifPresent(limit -> Latency.assertAtMost("The pause of " + fault, result.pause(), limit));
             Latency.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
             if (WITHOUT_COPY.contains(fault)) {
                 assertThat(result.copied()).as("a copy after %s", fault).isFalse();
@@ -470,7 +466,9 @@ class FailoverCampaignIT {
             cluster.awaitHealthy();
             Duration healing = Duration.ofNanos(System.nanoTime() - ended);
             boolean copied = !victim.catalogueCreated().equals(created);
-            if (copied && WITHOUT_COPY.contains(fault)) {
+            if (limitOf(fault).filter(limit -> pause.compareTo(limit) > 0).isPresent()) {
+                cluster.machines().forEach(Machine::printLogs);
+            } else if (copied && WITHOUT_COPY.contains(fault)) {
                 victim.printLogs();
             }
             results.add(new Result(
@@ -483,6 +481,15 @@ class FailoverCampaignIT {
             answers += keys.answered();
             unknownWrites += keys.unknownWrites();
         }
+    }
+
+    /** The pause after a power failure of all machines is mostly the time of their start. */
+    private static Optional<Duration> limitOf(MachineFault fault) {
+        return switch (fault) {
+            case POWER_FAILURE_OF_ALL -> Optional.empty();
+            case PLANNED_STOP -> Optional.of(MAX_PLANNED_PAUSE);
+            default -> Optional.of(MAX_PAUSE);
+        };
     }
 
     /** The table is meant for docs/performance.md. */
