@@ -8,6 +8,7 @@ import dev.anvil.membership.v1.ForgetDrivesRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -41,7 +42,7 @@ final class GrpcDrivesInUseReporter implements DrivesInUseReporter {
             try {
                 forgetUnusedDrives(MembershipServiceGrpc.newBlockingStub(channel), drivesInUse);
             } catch (StatusRuntimeException e) {
-                LOG.info("Cannot report unused drives to peer {}; will be retried: {}", address, e.getStatus());
+                LOG.info("Cannot report unused drives to peer {}; will be retried: {}", address, FailureMessage.of(e));
             } finally {
                 channel.shutdown();
             }

@@ -62,6 +62,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.grpc.server.service.GrpcService;
 
 /** The gRPC service for blobs, used by workers and by gateways that find damage. */
@@ -194,12 +195,14 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
         respond(observer, () -> {
             DriveId drive = read(request.getDriveId(), DriveId::parse);
             int noted = blobs.noteBrokenShards(drive, read(request.getShardIdsList(), IdBytesConverter::shards));
-            LOG.info(
-                    "Damaged shards reported: {} on drive {}, {} of them new: {}",
-                    request.getShardIdsCount(),
-                    drive,
-                    noted,
-                    request.getReason());
+            // Audits also report the shards of dead blobs, which do not count as damage.
+            LOG.atLevel(noted > 0 ? Level.INFO : Level.DEBUG)
+                    .log(
+                            "Damaged shards reported: {} on drive {}, {} of them new: {}",
+                            request.getShardIdsCount(),
+                            drive,
+                            noted,
+                            request.getReason());
             return NoteBrokenShardsResponse.newBuilder().setNoted(noted).build();
         });
     }

@@ -8,6 +8,7 @@ import dev.anvil.blob.ShardInspector;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardSummary;
 import dev.anvil.runtime.message.UuidBytes;
@@ -168,7 +169,9 @@ public final class GrpcDriveContentsClient implements DriveContentsClient, Shard
                             .withDeadlineAfter(deadline)));
         } catch (StatusRuntimeException e) {
             throw new ShardException(
-                    ShardFailure.UNREACHABLE, "drive " + drive + " could not be " + action + ": " + e.getStatus(), e);
+                    ShardFailure.UNREACHABLE,
+                    "drive " + drive + " could not be " + action + ": " + FailureMessage.of(e),
+                    e);
         }
     }
 
