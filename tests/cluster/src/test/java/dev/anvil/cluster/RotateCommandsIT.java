@@ -77,7 +77,10 @@ class RotateCommandsIT {
             }
             assertThatThrownBy(node::view).hasMessageContaining("not signed by this cluster");
             assertThat(NodeInfo.all(node.view())).as("with a new token").hasSize(1);
-            assertThat(bootstrap(node, before).output()).contains("ANVIL_CLUSTER_SECRET is missing or invalid");
+            // The certificates of the services come from the secret, so the former one already fails in the handshake.
+            assertThat(bootstrap(node, before).output())
+                    .contains("ANVIL_CLUSTER_SECRET is the same")
+                    .doesNotContain(node.keys().secret());
             assertThat(bootstrap(node, env(node)).succeeded().output())
                     .contains(node.keys().secret());
             documented(node, "rotate admin-key").succeeded();
