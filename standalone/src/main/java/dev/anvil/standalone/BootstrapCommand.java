@@ -82,7 +82,8 @@ final class BootstrapCommand implements Callable<Integer> {
             throw new CommandFailure(
                     "no metadata service is reachable at "
                             + metadata.stream().map(HostPort::toString).collect(Collectors.joining(", "))
-                            + " (METADATA_ADDRS): start it, check that ANVIL_CLUSTER_SECRET is the same as its own, and run this command again",
+                            + " (METADATA_ADDRS): start it, check that ANVIL_CLUSTER_SECRET and ANVIL_CLUSTER_TLS"
+                            + " are the same as its own, and run this command again",
                     e);
         } finally {
             channel.shutdownNow();

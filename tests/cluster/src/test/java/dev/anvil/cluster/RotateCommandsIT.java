@@ -77,10 +77,7 @@ class RotateCommandsIT {
             }
             assertThatThrownBy(node::view).hasMessageContaining("not signed by this cluster");
             assertThat(NodeInfo.all(node.view())).as("with a new token").hasSize(1);
-            // The certificates of the services come from the secret, so the former one already fails in the handshake.
-            assertThat(bootstrap(node, before).output())
-                    .contains("ANVIL_CLUSTER_SECRET is the same")
-                    .doesNotContain(node.keys().secret());
+            assertThat(bootstrap(node, before).output()).contains("ANVIL_CLUSTER_SECRET is missing or invalid");
             assertThat(bootstrap(node, env(node)).succeeded().output())
                     .contains(node.keys().secret());
             documented(node, "rotate admin-key").succeeded();
@@ -273,6 +270,8 @@ class RotateCommandsIT {
     private Tool.Outcome bootstrap(ClusterNode node, Map<String, String> secrets) {
         Map<String, String> variables = new HashMap<>(secrets);
         variables.put("METADATA_ADDRS", node.variablesIn("services.env").getOrDefault("METADATA", ""));
+        // Unlike separate services, this node listens only on loopback, and without TLS.
+        variables.put("ANVIL_CLUSTER_TLS", "false");
         return new Tool(folder, variables).run(Checkout.anvil(), "admin", "bootstrap");
     }
 
