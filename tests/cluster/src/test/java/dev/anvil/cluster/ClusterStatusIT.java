@@ -36,10 +36,17 @@ class ClusterStatusIT {
 
             Machine primary = cluster.primary();
             Machine other = cluster.except(primary).getFirst();
+            Machine third = cluster.except(primary).getLast();
             primary.node().signal("STOP");
             primary.signalPostgres("STOP");
             try {
-                assertThat(check(other).output()).contains("has not answered within 3 seconds");
+                // With the third member, a failover could end just before the deadline of the command.
+                third.node().signal("STOP");
+                try {
+                    assertThat(check(other).output()).contains("has not answered within 3 seconds");
+                } finally {
+                    third.node().signal("CONT");
+                }
                 awaitWarning(other, "Node " + primary.name() + " does not answer");
                 assertThat(primary.node().run("status").output()).contains("not responding");
             } finally {
