@@ -154,7 +154,7 @@ public final class FindingCollector {
     private void addCluster(RedundancyReport report, List<Finding> findings) {
         ClusterView cluster = facts.cluster();
         findings.addAll(NodeFindings.of(cluster, Optional.of(report), clock.instant()));
-        NodeFindings.blameMissingWorker(findings);
+        NodeFindings.replaceAdviceIfNoWorker(findings);
         if (!report.isKnown()) {
             return;
         }

@@ -116,7 +116,7 @@ final class NodeFindings {
     }
 
     /** Workers also report which drives have returned, so without one the advice for degraded objects is outdated. */
-    static void blameMissingWorker(List<Finding> findings) {
+    static void replaceAdviceIfNoWorker(List<Finding> findings) {
         if (findings.stream()
                 .anyMatch(finding -> finding.kind() == Kind.SERVICE_MISSING
                         && finding.subject().equals(WORKER))) {
