@@ -54,6 +54,7 @@
     <module>libs/libp2p</module>
     <module>libs/service-runtime</module>
     <module>libs/blob-io</module>
+    <module>libs/backup-place</module>
     <module>libs/broker-clients</module>
     <module>libs/catalogue</module>
     <module>libs/managed-postgres</module>
@@ -181,6 +182,11 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>signatures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.anvil</groupId>
+        <artifactId>backup-place</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

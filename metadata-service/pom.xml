@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>backup-place</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>service-runtime</artifactId>
     </dependency>
     <dependency>

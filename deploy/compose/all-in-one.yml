@@ -18,7 +18,7 @@ services:
       ANVIL_ADMIN_CLIENT_SECRET: ${ANVIL_ADMIN_CLIENT_SECRET:-}
       # Created if they do not exist, for example photos,website:public-read.
       ANVIL_BUCKETS: ${ANVIL_BUCKETS:-}
-      # A bucket of another store for daily backups of the catalogue: https://HOST/BUCKET/PREFIX.
+      # A bucket of another store for daily backups: https://HOST/BUCKET/PREFIX.
       ANVIL_BACKUP_TO: ${ANVIL_BACKUP_TO:-}
       ANVIL_BACKUP_ACCESS_KEY: ${ANVIL_BACKUP_ACCESS_KEY:-}
       ANVIL_BACKUP_SECRET_KEY: ${ANVIL_BACKUP_SECRET_KEY:-}

@@ -38,6 +38,10 @@
       <artifactId>shared-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>backup-place</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
@@ -49,22 +53,6 @@
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
     </dependency>
-    <dependency>
-      <!-- Stores backups in a bucket. -->
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>apache5-client</artifactId>
-    </dependency>
-
     <!-- The binaries of PostgreSQL. -->
     <dependency>
       <groupId>io.zonky.test.postgres</groupId>

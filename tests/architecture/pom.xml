@@ -102,6 +102,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>backup-place</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>broker-clients</artifactId>
     </dependency>
     <dependency>

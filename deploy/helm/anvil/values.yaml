@@ -87,7 +87,7 @@ apply:
   # The URL of the administration API, if the certificate of tls.clients does not name its Service.
   endpoint: ""
 
-# Backups of the catalogue by a CronJob (docs/operations/backup.md).
+# Backups by a CronJob (docs/operations/backup.md).
 backup:
   # A bucket of another store: https://HOST/BUCKET/PREFIX. Empty: no backups.
   to: ""
@@ -97,6 +97,8 @@ backup:
   # The longest time between two runs of the schedule. Anvil warns when a backup is late by as much again.
   every: 1d
   keep: 7
+  # Leaves out the content of the objects, so that a restore needs the volumes of the storage pods.
+  catalogueOnly: false
   resources:
     requests: { cpu: 250m, memory: 512Mi }
     limits: { memory: 1Gi }

@@ -32,6 +32,14 @@ spec:
               env:
                 - name: ANVIL_BACKUP_TO
                   value: {{ $v.to | quote }}
+                {{- if $v.catalogueOnly }}
+                - name: ANVIL_BACKUP_CATALOGUE_ONLY
+                  value: "true"
+                {{- end }}
+                # The objects are read from the storage pods.
+                {{- include "anvil.env" (dict "root" .) | nindent 16 }}
+                - name: MEMBERSHIP_ADDRS
+                  value: {{ include "anvil.membershipAddresses" . }}
                 {{- include "anvil.databaseEnv" . | trim | nindent 16 }}
                 - name: ANVIL_SECRET_ENCRYPTION_KEY
                   valueFrom:
@@ -48,6 +56,7 @@ spec:
               volumeMounts:
                 - { name: tmp, mountPath: /tmp }
                 - { name: data, mountPath: /data }
+                {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 16 }}{{ end }}
                 {{- if .Values.tls.trustedAuthorities }}
                 - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
                 {{- end }}
@@ -58,6 +67,7 @@ spec:
             # Each backup is tested by a restore into this volume.
             - name: data
               emptyDir: {}
+            {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 12 }}{{ end }}
             {{- with .Values.tls.trustedAuthorities }}
             - name: trusted-authorities
               configMap: { name: {{ . }} }

@@ -78,7 +78,7 @@ spec:
             {{- with include "anvil.acceptedSecret" (list $ "JWT_SECRET_ALSO_ACCEPTED" "jwt-secret-also-accepted") }}{{ . | nindent 12 }}{{ end }}
             {{- with include "anvil.acceptedSecret" (list $ "ANVIL_SECRET_DECRYPTION_KEYS" "decryption-keys") }}{{ . | nindent 12 }}{{ end }}
             {{- if .Values.tls.trustedAuthorities }}
-            {{- range list "ANVIL_IDENTITY_CA" "ANVIL_EVENTS_CA" "ANVIL_REPLICATION_CA" }}
+            {{- range list "ANVIL_IDENTITY_CA" "ANVIL_EVENTS_CA" "ANVIL_REPLICATION_CA" "ANVIL_BACKUP_CA" }}
             - name: {{ . }}
               value: /etc/anvil/trusted-authorities/ca.crt
             {{- end }}

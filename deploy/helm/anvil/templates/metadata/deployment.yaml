@@ -27,6 +27,11 @@ spec:
           image: {{ include "anvil.image" $c }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
+          {{- if .Values.backup.to }}
+          # Objects that the drives lack are read from the backups.
+          envFrom:
+            - secretRef: { name: {{ .Values.backup.existingSecret | quote }} }
+          {{- end }}
           env:
             {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "shutdownDelay" $v.shutdownDelay) | nindent 12 }}
             {{- include "anvil.databaseEnv" . | trim | nindent 12 }}
@@ -36,6 +41,10 @@ spec:
             {{- if .Values.backup.to }}
             - name: ANVIL_BACKUP_EVERY
               value: {{ .Values.backup.every | quote }}
+            {{- if .Values.tls.trustedAuthorities }}
+            - name: ANVIL_BACKUP_CA
+              value: /etc/anvil/trusted-authorities/ca.crt
+            {{- end }}
             {{- end }}
             - name: ANVIL_DATABASE_POOL_SIZE
               value: {{ $v.poolSize | quote }}
@@ -65,10 +74,17 @@ spec:
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
             {{- with include "anvil.tlsMounts" . | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- if and .Values.backup.to .Values.tls.trustedAuthorities }}
+            - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
+            {{- end }}
             {{- include "anvil.extraVolumeMounts" (list $c 12) }}
       volumes:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- if and .Values.backup.to .Values.tls.trustedAuthorities }}
+        - name: trusted-authorities
+          configMap: { name: {{ .Values.tls.trustedAuthorities }} }
+        {{- end }}
         {{- include "anvil.extraVolumes" (list $c 8) }}
 {{- end }}

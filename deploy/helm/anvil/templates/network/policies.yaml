@@ -1,11 +1,12 @@
 {{- if and .Values.networkPolicy.enabled (not .Values.compact.enabled) }}
 {{- $monitoring := .Values.networkPolicy.monitoringFrom }}
 {{- $gateways := include "anvil.gateways" . | splitList "," }}
+{{- $readers := concat $gateways (list "gc-worker") (ternary (list) (list "backup") (empty .Values.backup.to)) }}
 {{- $callers := dict
     "gateway" (list)
     "metadata" (list (dict "ports" (list 50061) "from" (append $gateways "gc-worker")))
-    "membership" (list (dict "ports" (list 50081) "from" (concat $gateways (list "gc-worker" "storage" "metadata" "membership"))))
-    "storage" (list (dict "ports" (list 50071) "from" (append $gateways "gc-worker")))
+    "membership" (list (dict "ports" (list 50081) "from" (concat $readers (list "storage" "metadata" "membership"))))
+    "storage" (list (dict "ports" (list 50071) "from" $readers))
     "gc-worker" (list) }}
 {{- if eq .Values.postgresql.mode "bundled" }}
 {{- $_ := set $callers "postgres" (list (dict "ports" (list 5432) "from" (ternary (list "metadata") (list "metadata" "backup") (empty .Values.backup.to)))) }}

@@ -16,6 +16,9 @@ create or replace function blob_forgotten() returns smallint immutable parallel 
 create or replace function is_dead(p_state smallint) returns boolean immutable parallel safe
 return p_state - blob_dead() = 0;
 
+-- A drill sends no versions, events or alerts to the targets of its original.
+create or replace function is_drill() returns boolean stable return (select drill from catalogue where only_row);
+
 -- object_version.retention_mode
 create or replace function retention_governance() returns smallint immutable parallel safe return 1;
 create or replace function retention_compliance() returns smallint immutable parallel safe return 2;

@@ -62,6 +62,7 @@ declare
     hashes uuid[] := array(select object_hash(id, p_key) from unnest(p_buckets) as id);
     blobs uuid[] := array(select blob_id from kept_blob where object_hash = any (hashes) limit p_limit);
 begin
+    update packed_object set purged = true where object_hash = any (hashes) and not purged;
     if blobs = '{}' then
         return false;
     end if;
@@ -98,7 +99,8 @@ begin
     return freed;
 end $$;
 
--- Passes up to p_limit blobs of deleted backups on to an older backup, or reclaims them. Returns their number.
+-- Passes up to p_limit blobs on to an older backup, or reclaims them, if their backup was deleted or has copied them.
+-- Returns their number.
 create or replace function release_kept_blobs(p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
 declare
@@ -107,7 +109,7 @@ declare
 begin
     loop
         deleted := (select min(backup) from kept_blob where backup > deleted);
-        exit when not exists (select from backup where number = deleted);
+        exit when not exists (select from backup where number = deleted and (generation is null or finished is null));
     end loop;
     with page as (
         select blob_id, newest_backup_with(known_as, deleted) as older
@@ -180,9 +182,81 @@ begin
     where b.number = counted.number and b.missing_drives <> counted.missing;
 end $$;
 
+-- Whether all objects of a backup have their content: in its place, or else on the drives.
+create or replace function is_complete(b backup) returns boolean language sql stable as $$
+    select b.finished is not null and b.losses = '{}' and b.uncopied_blobs + b.damaged_blobs = 0 and b.spare_shards >= (
+        select count(*) from unnest(b.drives) as id where id = any (b.missing_drives || b.repaired_drives))
+$$;
+
 -- False if there is no backup at all.
 create or replace function are_all_backups_incomplete() returns boolean language sql stable as $$
-    select coalesce(bool_and(losses <> '{}' or spare_shards < (
-        select count(*) from unnest(drives) as id where id = any (missing_drives || repaired_drives))), false)
-    from backup where finished is not null
+    select coalesce(not bool_or(is_complete(backup)), false) from backup where finished is not null
 $$;
+
+-- Pack.EXTENT_BYTES
+create or replace function extent_bytes() returns integer immutable parallel safe return 4194304;
+
+create or replace function extents_in(p_length bigint) returns integer immutable parallel safe
+return (p_length + extent_bytes() - 1) / extent_bytes();
+
+-- Whether places have all of a blob, so that it can be read and repaired without its shards.
+create or replace function is_in_backup(p_blob uuid, p_length bigint) returns boolean language sql stable as $$
+    select count(distinct number) = extents_in(p_length) and (p_length > 0 or exists (select from backup_place))
+    from packed_extent where blob_id = p_blob and not damaged
+$$;
+
+create or replace function is_needed_by(e packed_extent, p_generation bigint) returns boolean immutable parallel safe
+return e.since <= p_generation and (e.until is null or p_generation < e.until);
+
+-- Remembers the objects of dead blobs that a place has, or may be receiving. p_hashes[i] belongs to p_blobs[i].
+create or replace function note_packed_objects(p_blobs uuid[], p_hashes uuid[]) returns void
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set jit = off as $$
+begin
+    insert into packed_object (blob_id, object_hash)
+    select id, hash from unnest(p_blobs, p_hashes) as released (id, hash)
+    where is_dead((select state from blob where blob_id = id))
+        and ((select true from packed_extent where blob_id = id limit 1) or exists (select from pack where bytes = 0))
+    on conflict do nothing;
+end $$;
+
+-- The backups that contain purged content of a key. `runs` is the number of further backups after which it has left the
+-- place, or null if old backups are not deleted there. Object lock can keep it for longer.
+create or replace function backups_with_purged(p_bucket uuid, p_key text)
+returns table (name text, runs bigint, locked_until timestamptz) language sql stable as $$
+    with recursive family (id) as (
+        select p_bucket union all select branch.bucket_id from family join bucket branch on base_id = id
+    ), extents as (
+        select e from packed_extent e where blob_id = any (array(
+            select blob_id from packed_object
+            where purged and object_hash = any (array(select object_hash(id, p_key) from family))))
+    )
+    select b.name,
+        case when p.keep is not null then greatest(1, p.keep - (
+            select count(*) from backup newer where newer.place = b.place and newer.generation > b.generation)) end,
+        (select max(k.locked_until) from extents join pack k on (k.place_id, k.pack_id) = (p.place_id, (e).pack_id))
+    from backup b join backup_place p on p.address = b.place
+    where exists (select from extents where (e).place_id = p.place_id and is_needed_by(e, b.generation))
+    order by b.number
+$$;
+
+-- Prepares a restored catalogue for a store with new drives. No blob has shards, so reads and repairs use the backup.
+create or replace function forget_drives() returns void language plpgsql as $$
+begin
+    delete from blob where state <> blob_live();
+    -- The census starts anew, and needs no row for each blob.
+    alter table blob disable trigger note_changed_blob;
+    update blob set placement = decode(repeat('00', 32 * (data + parity)), 'hex'), damaged_shards = null,
+        repair_noted = null;
+    alter table blob enable trigger note_changed_blob;
+    delete from outbox where type in (task_type('RECLAIM_BLOB'), task_type('REPAIR_BLOB'));
+    truncate stray_shard, kept_blob, census, census_topology, census_range, changed_blob, abandoned_shards, drive_sweep,
+        shard_summary, unverified_drive, rebalancing, rebalance_range, eviction, alert_lease, shared_findings;
+    insert into census default values;
+    insert into rebalancing default values;
+    insert into census_range (after_id, last_id)
+    values ('00000000-0000-7000-8000-000000000000', 'ffffffff-ffff-7fff-bfff-ffffffffffff');
+    update backup set newest_blob = '00000000-0000-0000-0000-000000000000';
+    update backup_status set every = null, scheduled = null;
+    -- New drives have no shards that the catalogue could mistake for garbage.
+    update catalogue set drill = true, halted_at = null, seen_epoch = null;
+end $$;

@@ -47,6 +47,9 @@ declare
         group by target having count(*) >= leases_per_target);
     chosen record;
 begin
+    if is_drill() then
+        return;
+    end if;
     select s.bucket_id, s.target, f.tail into chosen from subscription s join feed f using (bucket_id)
     where (s.due <= now() or s.due > latest) and s.target <> all (busy)
         and (f.head > s.position or has_pending_events(s.bucket_id) or has_events_to_resend(s.bucket_id, s.target))

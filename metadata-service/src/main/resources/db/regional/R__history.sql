@@ -117,6 +117,11 @@ begin
         join unnest(p_versions) with ordinality as version on version.ordinality = released.owner
         where k.blob_id = released.id;
     end if;
+    if (select min(place_id) from backup_place) is not null then
+        perform note_packed_objects(array_agg(released.id), array_agg(object_hash(version.bucket_id, version.key)))
+        from unnest(blobs, owners) as released (id, owner)
+        join unnest(p_versions) with ordinality as version on version.ordinality = released.owner;
+    end if;
     return (select coalesce(sum(length), 0) from blob where blob_id = any (blobs) and is_dead(state));
 end $$;
 

@@ -208,6 +208,9 @@ declare
     scanned record;
     available integer;
 begin
+    if is_drill() then
+        return;
+    end if;
     perform correct_times_of_entries();
     for scanned in
         select r.bucket_id, r.replication_id from replicated_bucket r

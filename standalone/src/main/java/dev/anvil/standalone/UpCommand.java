@@ -9,6 +9,7 @@ import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.member.MetadataAdmission;
+import dev.anvil.standalone.backup.StartFromBackup;
 import dev.anvil.standalone.join.JoinedNodeRoles;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.process.FolderRemover;
@@ -66,6 +67,7 @@ import picocli.CommandLine.Spec;
             "  anvil up",
             "  anvil up --detach --data /srv/anvil --s3 0.0.0.0:9000 --drives /mnt/d{1...6}",
             "  anvil up --ephemeral --buckets photos",
+            "  anvil up --from-backup /mnt/backups",
             "  anvil up --domain s3.example.com",
             "  anvil up --roles storage,membership",
             "",
@@ -96,6 +98,14 @@ final class UpCommand implements Callable<Integer> {
     private boolean ephemeral;
 
     @Option(
+            names = "--from-backup",
+            paramLabel = "PLACE",
+            description =
+                    "Start a new store from the newest backup in this folder or bucket, or from PLACE/NAME. It serves"
+                            + " at once, and is a harmless drill until `anvil backup take-over`.")
+    private @Nullable String fromBackup;
+
+    @Option(
             names = {"-v", "--verbose"},
             description = "Also print when each service has started, and the internal addresses.")
     private boolean verbose;
@@ -106,10 +116,18 @@ final class UpCommand implements Callable<Integer> {
             if (spec != null && spec.commandLine().getParseResult().hasMatchedOption("--data")) {
                 throw EphemeralSettings.refusal("--data");
             }
+            if (fromBackup != null) {
+                throw EphemeralSettings.refusal("--from-backup");
+            }
             return detach ? new EphemeralStart().detach(arguments()) : new EphemeralStart().run(options, verbose);
         }
         UpSettings settings = readSettings(options, System.getenv());
         create(settings.folder());
+        if (fromBackup != null) {
+            StartFromBackup.prepare(settings, fromBackup);
+            // The backup has brought settings and keys.
+            settings = readSettings(options, System.getenv());
+        }
         if (detach) {
             return new DetachedProcessLauncher(settings.folder(), arguments(), System.out).await();
         }

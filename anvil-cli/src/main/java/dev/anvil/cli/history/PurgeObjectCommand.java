@@ -45,7 +45,9 @@ public final class PurgeObjectCommand implements Callable<Integer> {
             String key,
             long versions,
             List<String> remainingBranches,
-            @Nullable Instant wipedBy) {}
+            @Nullable Instant wipedBy,
+            List<String> backups,
+            @Nullable Instant backupsUntil) {}
 
     @Override
     public Integer call() {
@@ -54,18 +56,28 @@ public final class PurgeObjectCommand implements Callable<Integer> {
         }
         PurgeObjectResponse result = history.send(server -> purge(server, false));
         List<String> remaining = result.getRemainingBranchesList();
-        if (result.getVersions() == 0 && remaining.isEmpty()) {
+        if (result.getVersions() == 0 && remaining.isEmpty() && result.getBackupsCount() == 0) {
             throw new CommandFailure(
                     "nothing was purged: neither bucket " + object.bucket() + " nor its history has the key '"
                             + object.key() + "'. Check its spelling; a prefix is not sufficient");
         }
         Instant wipedBy = result.hasWipedBy() ? MessageTimes.instant(result.getWipedBy()) : null;
+        Instant backupsUntil = result.hasBackupsUntil() ? MessageTimes.instant(result.getBackupsUntil()) : null;
         int status = history.show(
-                new Purged(object.bucket(), object.key(), result.getVersions(), remaining, wipedBy),
+                new Purged(
+                        object.bucket(),
+                        object.key(),
+                        result.getVersions(),
+                        remaining,
+                        wipedBy,
+                        result.getBackupsList(),
+                        backupsUntil),
                 () -> result.getVersions() == 0
                         ? "nothing was purged: neither bucket " + object.bucket() + " nor its history has this key"
+                                + describeBackups(result.getBackupsList(), backupsUntil)
                         : "purged " + object + ": " + HumanReadableText.count(result.getVersions(), "version")
-                                + " deleted for good\n" + describeWipe(wipedBy));
+                                + " deleted for good\n" + describeWipe(wipedBy)
+                                + describeBackups(result.getBackupsList(), backupsUntil));
         if (!remaining.isEmpty()) {
             throw new CommandFailure("branches still have another object with this key, which may be an edited copy."
                     + " To purge it as well:"
@@ -86,7 +98,18 @@ public final class PurgeObjectCommand implements Callable<Integer> {
 
     private String loss(HistoryServiceBlockingStub server) {
         return "This deletes " + HumanReadableText.count(purge(server, true).getVersions(), "version") + " of " + object
-                + " for good, also from snapshots and branches. Backups keep only its metadata.";
+                + " for good, also from snapshots and branches. Existing backups are not changed.";
+    }
+
+    private static String describeBackups(List<String> backups, @Nullable Instant until) {
+        if (backups.isEmpty()) {
+            return "";
+        }
+        return "\nThese backups still contain it:\n  " + String.join("\n  ", backups) + "\n"
+                + (until == null
+                        ? "No schedule deletes them."
+                        : "The schedule removes it from them by " + HumanReadableText.localTime(until) + ".")
+                + " An operator can delete them now with `anvil backup delete`.";
     }
 
     private String describeWipe(@Nullable Instant wipedBy) {

@@ -60,6 +60,7 @@ public final class RedundancyFormatter {
         Instant time = backup.time();
         return time == null
                 ? "none has finished yet"
-                : HumanReadableText.ago(time, Instant.now()) + ", in " + backup.place();
+                : HumanReadableText.ago(time, Instant.now()) + ", in " + backup.place()
+                        + (backup.hasContents() ? "" : " (catalogue only)");
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.gateway.peer;
 import dev.anvil.blob.peer.GrpcDrivesClient;
 import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.peer.CatalogueHeader;
+import dev.anvil.catalogue.peer.GrpcBackedUpBlobs;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.catalogue.peer.StampCache;
@@ -26,7 +27,13 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(MetadataSettings.class)
-@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class, InvalidationListeners.class})
+@Import({
+    GrpcBackedUpBlobs.class,
+    GrpcObjectCatalogue.class,
+    GrpcUploadCatalogue.class,
+    StampCache.class,
+    InvalidationListeners.class
+})
 class PeerConfiguration {
     @Bean
     ExpectedCatalogue expectedCatalogue(MembershipLink membership) {

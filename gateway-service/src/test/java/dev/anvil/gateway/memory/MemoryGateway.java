@@ -9,6 +9,7 @@ import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.catalogue.blob.BackedUpBlobs;
 import dev.anvil.catalogue.blob.BlobPins;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.erasure.CodingKernelType;
@@ -156,6 +157,8 @@ public final class MemoryGateway implements AutoCloseable {
         }
     }
 
+    public volatile BackedUpBlobs backup = BackedUpBlobs.NONE;
+
     public MemoryGateway() {
         this(REGION);
     }
@@ -171,6 +174,7 @@ public final class MemoryGateway implements AutoCloseable {
         reader = new ContentReader(
                 blobs.reader(),
                 objects,
+                ranges -> backup.read(ranges),
                 damages::add,
                 new PinRenewer(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
                 drives::view);

@@ -12,6 +12,7 @@ import dev.anvil.blob.peer.GrpcDrivesClient;
 import dev.anvil.blob.peer.ShardSockets;
 import dev.anvil.catalogue.ExpectedCatalogue;
 import dev.anvil.catalogue.peer.CatalogueHeader;
+import dev.anvil.catalogue.peer.GrpcBackedUpBlobs;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.catalogue.peer.StampCache;
@@ -45,7 +46,7 @@ import org.springframework.context.annotation.Import;
 /** Creates the clients of the other services. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({WorkerCatalogueSettings.class, ShardIoSettings.class})
-@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class})
+@Import({GrpcBackedUpBlobs.class, GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class})
 class WorkerPeerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
     /** Deletions must not rely on an outdated epoch. Without a recent one the worker does nothing. */

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the plans for repairs, drains and rebalancing. It writes all new shards of a blob, and then replaces the old
@@ -93,6 +94,14 @@ final class Reconciler {
         }
     }
 
+    /** Writes all shards of a blob anew, with content that does not come from the drives. */
+    MoveResult recreate(BlobStatus.Live blob, BlobFindings findings, BlobRewriter.Content content) {
+        Relocation plan = planners.current().planAnew(blob.layout(), findings.avoided());
+        return plan.obstacle()
+                .map(findings::failure)
+                .orElseGet(() -> new Execution(blob, plan, findings, content).run());
+    }
+
     /**
      * Executes a plan of the rebalancing, which depends on the loads that only its caller knows.
      *
@@ -114,7 +123,7 @@ final class Reconciler {
 
     private MoveResult execute(BlobStatus.Live blob, Relocation plan, BlobFindings findings) {
         MoveResult result =
-                plan.targets().isEmpty() ? new MoveResult.Changed() : new Execution(blob, plan, findings).run();
+                plan.targets().isEmpty() ? new MoveResult.Changed() : new Execution(blob, plan, findings, null).run();
         return plan.obstacle().map(findings::failure).orElse(result);
     }
 
@@ -125,32 +134,25 @@ final class Reconciler {
         private final BlobFindings findings;
         private final BlobLayout intact;
         private final BlobRewriter rewriter;
+        private final BlobRewriter.@Nullable Content content;
         private final boolean isRewrite;
 
-        Execution(BlobStatus.Live blob, Relocation plan, BlobFindings findings) {
+        /** @param content null if the shards of the blob are read */
+        Execution(
+                BlobStatus.Live blob, Relocation plan, BlobFindings findings, BlobRewriter.@Nullable Content content) {
+            this.content = content;
             this.blob = blob;
             this.plan = plan;
             this.findings = findings;
             this.intact = blob.layout().without(lostSlots(blob.layout(), findings));
             this.rewriter = rewriters.computeIfAbsent(plan.goal().urgency(), createRewriter);
-            this.isRewrite = !plan.scheme().equals(intact.scheme());
+            this.isRewrite = content != null || !plan.scheme().equals(intact.scheme());
         }
 
         MoveResult run() {
             BlobLayout written;
             try {
-                written = isRewrite
-                        ? rewriter.rewrite(
-                                blob.layout(),
-                                plan.scheme(),
-                                List.copyOf(new TreeMap<>(plan.targets()).values()),
-                                findings)
-                        : rewriter.copy(
-                                blob.layout(),
-                                Set.copyOf(intact.missingSlots()),
-                                plan.targets(),
-                                findings,
-                                findings::onRefusal);
+                written = write();
             } catch (ShardException e) {
                 return findings.failure(String.valueOf(e.getMessage()));
             }
@@ -164,6 +166,21 @@ final class Reconciler {
                 rewriter.discard(written);
                 return findings.failure(e.message());
             }
+        }
+
+        private BlobLayout write() {
+            List<DriveId> drives = List.copyOf(new TreeMap<>(plan.targets()).values());
+            if (content != null) {
+                return rewriter.recreate(blob.layout(), plan.scheme(), drives, content);
+            }
+            return isRewrite
+                    ? rewriter.rewrite(blob.layout(), plan.scheme(), drives, findings)
+                    : rewriter.copy(
+                            blob.layout(),
+                            Set.copyOf(intact.missingSlots()),
+                            plan.targets(),
+                            findings,
+                            findings::onRefusal);
         }
 
         /** A large blob takes minutes, so its finished shards are kept as far as they still fit. */

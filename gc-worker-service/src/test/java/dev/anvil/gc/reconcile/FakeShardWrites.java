@@ -12,6 +12,8 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.membership.ClusterView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -33,6 +36,9 @@ final class FakeShardWrites {
     final List<Integer> rebuilt = new CopyOnWriteArrayList<>();
     /** One entry for each read of a blob. */
     final List<Urgency> reads = new CopyOnWriteArrayList<>();
+
+    final AtomicLong recreatedBytes = new AtomicLong();
+
     /** Runs while a shard is written. */
     BiConsumer<BlobLayout, DamageListener> onWrite = (_, _) -> {};
 
@@ -71,6 +77,19 @@ final class FakeShardWrites {
                     blob.blob(), blob.length(), scheme, blob.unitBytes(), write(blob, targets, damage, (_, refusal) -> {
                         throw refusal;
                     }));
+        }
+
+        @Override
+        public BlobLayout recreate(BlobLayout blob, RedundancyScheme scheme, List<DriveId> drives, Content content) {
+            try {
+                content.writeTo(bytes -> recreatedBytes.addAndGet(bytes.remaining()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            Map<Integer, ShardPlacement> shards = new TreeMap<>();
+            drives.forEach(
+                    drive -> shards.put(shards.size(), new ShardPlacement(drive, ShardId.create(Instant.EPOCH))));
+            return new BlobLayout(blob.blob(), blob.length(), scheme, blob.unitBytes(), shards);
         }
 
         private Map<Integer, ShardPlacement> write(

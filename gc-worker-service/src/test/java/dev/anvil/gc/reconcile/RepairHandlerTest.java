@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.TooFewShardsException;
+import dev.anvil.catalogue.blob.BackedUpBlobs;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.blob.ShardReplacement;
 import dev.anvil.gc.LeasedTasks;
@@ -30,6 +31,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RepairHandlerTest {
@@ -60,6 +63,7 @@ class RepairHandlerTest {
     private final List<Integer> rebuilt = writes.rebuilt;
     private final NodeId node = NodeId.create();
     private int checks;
+    private BackedUpBlobs backup = BackedUpBlobs.NONE;
 
     private final RepairHandler batches = new RepairHandler(
             catalogue,
@@ -68,6 +72,7 @@ class RepairHandlerTest {
                 checks++;
                 return Optional.ofNullable(damaged.get(slot));
             },
+            ranges -> backup.read(ranges),
             new WorkerSettings(1, Duration.ofMinutes(1), Duration.ZERO, Duration.ZERO, Duration.ZERO),
             InstantSource.fixed(now));
 
@@ -117,6 +122,36 @@ class RepairHandlerTest {
         assertThat(catalogue.commits)
                 .extracting(commit -> commit.shards().blob().toString())
                 .isEqualTo(tasks.keySet().stream().map(Task::subject).toList());
+    }
+
+    @Test
+    void blobsWithoutShardsComeFromTheBackupAndSmallOnesInOneCall() throws InterruptedException {
+        BlobLayout model = store();
+        Map<Task, LeaseCheck> tasks = new LinkedHashMap<>();
+        for (long length : List.of(1_000L, 2_000L, 0L, 9L << 20)) {
+            BlobId blob = BlobId.create(now);
+            catalogue.live(new BlobLayout(blob, length, model.scheme(), model.unitBytes(), Map.of()));
+            tasks.put(task(blob), HELD);
+        }
+        assertThat(batches.handle(tasks).values())
+                .filteredOn(TaskOutcome.Failed.class::isInstance)
+                .hasSize(3);
+        AtomicInteger calls = new AtomicInteger();
+        backup = ranges -> {
+            calls.incrementAndGet();
+            return ranges.stream()
+                    .collect(Collectors.toMap(
+                            one -> one,
+                            one -> ByteBuffer.allocate((int) one.range().length())));
+        };
+
+        assertThat(batches.handle(tasks).values()).allMatch(TaskOutcome.Done.class::isInstance);
+
+        assertThat(writes.recreatedBytes).hasValue(3_000 + (9L << 20));
+        assertThat(calls).hasValue(1 + 3);
+        assertThat(catalogue.commits)
+                .hasSize(4)
+                .allMatch(commit -> commit.shards().missingSlots().isEmpty());
     }
 
     @Test

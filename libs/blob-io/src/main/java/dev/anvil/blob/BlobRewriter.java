@@ -3,6 +3,7 @@ package dev.anvil.blob;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,15 @@ public interface BlobRewriter {
      * @throws ShardException if a drive does not accept its shard
      */
     BlobLayout rewrite(BlobLayout blob, RedundancyScheme scheme, List<DriveId> drives, DamageListener damage);
+
+    /** Is like {@link #rewrite}, for a blob whose bytes do not come from its shards. */
+    BlobLayout recreate(BlobLayout blob, RedundancyScheme scheme, List<DriveId> drives, Content content);
+
+    /** All bytes of a blob. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(BlobSink sink) throws IOException;
+    }
 
     /** Deletes new shards that were never sent to the catalogue, or that it has definitely refused. */
     void discard(BlobLayout newShards);

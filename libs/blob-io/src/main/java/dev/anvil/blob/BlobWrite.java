@@ -125,10 +125,14 @@ final class BlobWrite implements AutoCloseable {
 
     /** Writes the content of a stored blob and finishes, with one stripe in memory. */
     void copy(BlobLayout source, BlobReader reader, DamageListener damage) {
+        copy(sink -> reader.read(source, ByteRange.whole(source.length()), sink, damage));
+    }
+
+    void copy(BlobRewriter.Content content) {
         byte[] data = context.buffers().acquire(stripeBytes());
         try {
             ByteBuffer stripe = ByteBuffer.wrap(data, 0, stripeBytes());
-            reader.read(source, ByteRange.whole(source.length()), bytes -> append(bytes, stripe, data), damage);
+            content.writeTo(bytes -> append(bytes, stripe, data));
             finish(data, stripe.position());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -2,6 +2,7 @@ package dev.anvil.blob;
 
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
+import dev.anvil.model.ByteRange;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import java.time.Duration;
@@ -42,6 +43,11 @@ final class StripedRewriter implements BlobRewriter {
 
     @Override
     public BlobLayout rewrite(BlobLayout blob, RedundancyScheme scheme, List<DriveId> drives, DamageListener damage) {
+        return recreate(blob, scheme, drives, sink -> reader.read(blob, ByteRange.whole(blob.length()), sink, damage));
+    }
+
+    @Override
+    public BlobLayout recreate(BlobLayout blob, RedundancyScheme scheme, List<DriveId> drives, Content content) {
         if (drives.size() != scheme.shards() || Set.copyOf(drives).size() != drives.size()) {
             throw new IllegalArgumentException(scheme + " needs " + scheme.shards() + " different drives: " + drives);
         }
@@ -52,9 +58,14 @@ final class StripedRewriter implements BlobRewriter {
         try (BlobWrite write =
                 new BlobWrite(context, newIds, plan, context.settings().unitBytes(), 0, true, all)) {
             all.require(write.remaining());
-            write.copy(blob, reader, damage);
+            write.copy(content);
             all.require(write.remaining());
             BlobLayout written = write.keep();
+            if (written.length() != blob.length()) {
+                discard(written);
+                throw new IllegalStateException("blob " + blob.blob() + " has " + blob.length()
+                        + " bytes, but its copy has " + written.length());
+            }
             return new BlobLayout(blob.blob(), written.length(), scheme, written.unitBytes(), written.shards());
         } catch (TooFewDrivesException e) {
             throw new ShardException(ShardFailure.UNREACHABLE, String.valueOf(e.getMessage()), e);

@@ -154,6 +154,11 @@ public record DataFolder(Path root) {
         return postgres().resolve("restoring");
     }
 
+    /** Exists if the store was started from a backup, and names it. */
+    public Path startedFrom() {
+        return root.resolve("started-from-backup");
+    }
+
     /** A data folder with the temporary servers from which a backup is read, and in which it is tested. */
     public Path backupTest() {
         return root.resolve("backup-test");

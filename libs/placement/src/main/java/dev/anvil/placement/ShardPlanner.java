@@ -215,6 +215,21 @@ public final class ShardPlanner {
                         : narrow(blob, scheme, writable, reason));
     }
 
+    /** Plans all shards of a blob that comes back from a backup. It gets the scheme and the drives of a new blob. */
+    public Relocation planAnew(BlobLayout blob, Set<DriveId> avoided) {
+        List<Drive> writable = drives.values().stream()
+                .filter(drive -> drive.given.state() != PlannerDrive.State.READ_ONLY && !avoided.contains(drive.id))
+                .filter(drive -> drive.given.freeBytes() > 0)
+                .toList();
+        if (writable.isEmpty()) {
+            return new Relocation(
+                    Goal.REPAIR, blob.scheme(), Map.of(), Optional.of("no drive accepts shards: add drives"));
+        }
+        RedundancyScheme scheme = schemeFor(drivesPerNode(writable)).forLength(blob.length());
+        return new Relocation(
+                Goal.REPAIR, scheme, bySlot(choose(scheme, List.of(), scheme.shards(), writable, randomOrder(blob))));
+    }
+
     /** Returns how urgent the repair of a blob is that has only these shards left. */
     public Goal goalOfRepair(BlobLayout intact, Set<DriveId> silent) {
         long readable = knownOf(intact.drives()).stream()

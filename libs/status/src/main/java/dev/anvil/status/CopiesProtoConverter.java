@@ -78,6 +78,9 @@ public final class CopiesProtoConverter {
                 .setPlace(backup.place())
                 .setAllIncomplete(backup.allIncomplete())
                 .setScheduled(backup.scheduled())
+                .setHasContents(backup.hasContents())
+                .setWarning(backup.warning())
+                .setDrill(backup.drill())
                 .setOverdue(backup.overdue())
                 .setFailure(backup.failure());
         Optional.ofNullable(backup.time()).map(Instant::toEpochMilli).ifPresent(message::setTimeMillis);
@@ -144,6 +147,9 @@ public final class CopiesProtoConverter {
                 message.getOverdue(),
                 message.getFailure(),
                 message.getAllIncomplete(),
-                message.getScheduled());
+                message.getScheduled(),
+                message.getHasContents(),
+                message.getWarning(),
+                message.getDrill());
     }
 }

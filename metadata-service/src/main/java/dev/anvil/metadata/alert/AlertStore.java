@@ -18,7 +18,7 @@ public final class AlertStore {
     /** Returns the stored document, or empty if another gateway has the lease. */
     public Optional<String> lease(String receiver, UUID gateway, String document) {
         Optional<String> stored = database.list((row, _) -> row.getString(1), """
-                insert into alert_lease as l values (?, ?, now(), '')
+                insert into alert_lease as l select ?, ?, now(), '' where not is_drill()
                 on conflict (receiver) do update set
                     gateway_id = excluded.gateway_id,
                     renewed = now(),

@@ -44,7 +44,7 @@ public final class BlobLayoutParser {
                 blobs, parser.buffer.hasRemaining() ? new ObjectBlobOffsets(parser.buffer) : ObjectBlobOffsets.NONE);
     }
 
-    static BlobLayout parseBlob(byte[] packed) {
+    public static BlobLayout parseBlob(byte[] packed) {
         return new BlobLayoutParser(packed).nextBlob();
     }
 

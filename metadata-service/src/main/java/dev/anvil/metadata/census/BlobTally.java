@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +40,10 @@ final class BlobTally {
     private final Map<Integer, BlobCount> groups = new TreeMap<>();
     private final Set<DriveId> neededDrives = new HashSet<>();
     private final Map<DriveId, BlobCount> shardsByDrive = new HashMap<>();
+
+    /** The blobs of the current page that cannot be read even if all absent drives return. */
+    private final Map<UUID, RepairWindow.Candidate> lostBlobs = new LinkedHashMap<>();
+
     private int rows;
 
     /** @param repairs receives the blobs for which a repair could achieve something */
@@ -54,6 +59,7 @@ final class BlobTally {
     /** Returns false if it has stopped because this tally has read {@code maxRows} rows. */
     boolean addRange(JdbcClient jdbc, BlobIdRange range, int maxRows) {
         return addPages(
+                jdbc,
                 jdbc.sql("select " + COLUMNS
                                 + " from blob where blob_id > :after and blob_id <= :last order by blob_id limit :page")
                         .param("last", range.last().value()),
@@ -63,14 +69,14 @@ final class BlobTally {
 
     /** Like {@link #addRange}, for the blobs that have changed since their ranges were counted. */
     boolean addChanged(JdbcClient jdbc, int maxRows) {
-        return addPages(jdbc.sql("""
+        return addPages(jdbc, jdbc.sql("""
                 select found.*
                 from (select distinct blob_id as id from changed_blob where blob_id > :after order by id) as changed,
                     lateral (select %s from blob where blob_id = id offset 0) as found
                 order by id limit :page""".formatted(COLUMNS)), new UUID(0, 0), maxRows);
     }
 
-    private boolean addPages(JdbcClient.StatementSpec query, UUID start, int maxRows) {
+    private boolean addPages(JdbcClient jdbc, JdbcClient.StatementSpec query, UUID start, int maxRows) {
         UUID after = start;
         while (rows < maxRows) {
             int limit = Math.min(PAGE, maxRows - rows);
@@ -78,6 +84,7 @@ final class BlobTally {
                     .param("page", limit)
                     .query((row, _) -> add(row))
                     .list();
+            addLostBlobs(jdbc);
             rows += page.size();
             if (page.size() < limit) {
                 return true;
@@ -101,18 +108,61 @@ final class BlobTally {
                 new BlobCount(1, length / needed),
                 damaged == null ? List.of() : List.of((UUID[]) damaged.getArray()));
         Condition condition = condition(shards, needed);
-        groups.merge(key(Tolerance.of(shards.intact(), needed), condition), new BlobCount(1, length), BlobCount::plus);
-        // The reports that make a blob unreadable may be wrong, which a repair finds out.
-        if (condition == Condition.REPAIRING || shards.damaged() > 0) {
-            repairs.accept(new RepairWindow.Candidate(
-                    id,
-                    row.getInt("placement_version"),
-                    length,
-                    shards.intact().size() - needed,
-                    shards.damaged() > 0,
-                    SqlValues.instantOrNull(row, "repair_noted")));
+        if (condition == Condition.COMPLETE) {
+            count(Tolerance.of(shards.intact(), needed), condition, length);
+            return id;
+        }
+        RepairWindow.Candidate candidate = new RepairWindow.Candidate(
+                id,
+                row.getInt("placement_version"),
+                length,
+                shards.intact().size() - needed,
+                shards.damaged() > 0,
+                SqlValues.instantOrNull(row, "repair_noted"));
+        if (shards.intact().size() + shards.absent() < needed) {
+            lostBlobs.put(id, candidate);
+            return id;
+        }
+        count(Tolerance.of(shards.intact(), needed), condition, length);
+        if (condition == Condition.REPAIRING || candidate.damaged()) {
+            repairs.accept(candidate);
         }
         return id;
+    }
+
+    private void addLostBlobs(JdbcClient jdbc) {
+        if (lostBlobs.isEmpty()) {
+            return;
+        }
+        Set<UUID> inBackup = jdbc.sql("select id from unnest(?, ?) as lost (id, length) where is_in_backup(id, length)")
+                .param(lostBlobs.keySet().toArray(UUID[]::new))
+                .param(lostBlobs.values().stream()
+                        .mapToLong(RepairWindow.Candidate::length)
+                        .toArray())
+                .query((row, _) -> row.getObject(1, UUID.class))
+                .set();
+        for (RepairWindow.Candidate blob : lostBlobs.values()) {
+            if (inBackup.contains(blob.blob())) {
+                count(Tolerance.NONE, Condition.IN_BACKUP, blob.length());
+                repairs.accept(blob.withBackup());
+            } else {
+                count(Tolerance.UNREADABLE, Condition.UNREADABLE, blob.length());
+                // The reports that make a blob unreadable may be wrong, which a repair finds out.
+                if (blob.damaged()) {
+                    repairs.accept(blob);
+                }
+            }
+        }
+        lostBlobs.clear();
+    }
+
+    private void count(Tolerance survives, Condition condition, long length) {
+        groups.merge(key(survives, condition), new BlobCount(1, length), BlobCount::plus);
+    }
+
+    /** Returns whether repairs of such blobs are running or will follow. */
+    static boolean isUnderRepair(Condition condition) {
+        return condition == Condition.REPAIRING || condition == Condition.IN_BACKUP;
     }
 
     /** @param lost the shards that were never written, or are on lost drives */

@@ -146,7 +146,7 @@ public final class CensusCounter {
                 .param(
                         "needed",
                         tally.neededDrives().stream().map(DriveId::value).toArray(UUID[]::new))
-                .param("repairs", tally.blobs(condition -> condition == Condition.REPAIRING))
+                .param("repairs", tally.blobs(BlobTally::isUnderRepair))
                 .param("places", occupancy.places())
                 .param("weakest", occupancy.weakestWaiting())
                 .param("after", due.after())

@@ -6,7 +6,6 @@ import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.v1.CensusGroup;
-import dev.anvil.metadata.v1.CensusGroup.Condition;
 import dev.anvil.metadata.v1.GetCensusResponse;
 import dev.anvil.model.DriveId;
 import java.time.Duration;
@@ -144,7 +143,7 @@ public final class CensusReader {
                 .query((row, _) -> new RepairStart(row.getLong(1), Duration.ofMillis(row.getLong(2))))
                 .single();
         long remaining = histogram.stream()
-                .filter(group -> group.getCondition() == Condition.REPAIRING)
+                .filter(group -> BlobTally.isUnderRepair(group.getCondition()))
                 .mapToLong(CensusGroup::getBlobs)
                 .sum();
         long repaired = remaining == 0 ? 0 : Math.max(0, start.mostRepairs() - remaining);

@@ -43,6 +43,11 @@ final class RepairWindow {
             return damaged ? 0 : (int) Math.min(MAX_PLACES_PER_BLOB, 1 + length / BYTES_PER_PLACE);
         }
 
+        /** The copy in a backup counts as just enough shards. */
+        Candidate withBackup() {
+            return new Candidate(blob, placementVersion, length, 0, damaged, requested);
+        }
+
         /** Returns a number that changes whenever the request is to be repeated. */
         long roundAt(Instant time) {
             Duration age = Duration.between(Objects.requireNonNull(requested), time);

@@ -52,13 +52,17 @@ public final class CatalogueCopiesReader {
 
     private static final String BACKUP = """
             select b.started, coalesce(b.place, '') as place, coalesce(s.failure, '') as failure,
-                   coalesce(b.finished + e.every, e.scheduled) < now() - e.every as overdue,
+                   coalesce((select max(finished) from backup) + e.every, e.scheduled) < now() - e.every
+                       and not is_drill() as overdue,
+                   b.generation is not null as has_contents, coalesce(s.warning, '') as warning, is_drill() as drill,
                    are_all_backups_incomplete() as all_incomplete, e.every is not null as scheduled
             from backup_status s
             cross join lateral (
                 select coalesce(s.every, nullif(:seconds, 0) * interval '1 second') as every,
                        coalesce(s.scheduled, cast(:started as timestamptz)) as scheduled) e
-            left join (select * from backup where finished is not null order by number desc limit 1) b on true""";
+            left join (
+                select * from backup where finished is not null
+                order by is_complete(backup) desc, number desc limit 1) b on true""";
 
     private final Map<Schema, DataSource> databases;
     private final Duration backupInterval;
@@ -231,7 +235,10 @@ public final class CatalogueCopiesReader {
                             row.getBoolean("overdue"),
                             row.getString("failure"),
                             row.getBoolean("all_incomplete"),
-                            row.getBoolean("scheduled"));
+                            row.getBoolean("scheduled"),
+                            row.getBoolean("has_contents"),
+                            row.getString("warning"),
+                            row.getBoolean("drill"));
                 })
                 .single();
     }

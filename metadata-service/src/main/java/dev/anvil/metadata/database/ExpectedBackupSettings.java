@@ -6,9 +6,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /** @param every how often a CronJob or another scheduler creates backups; set as {@code ANVIL_BACKUP_EVERY} */
 @ConfigurationProperties("anvil.backup")
-record ExpectedBackupSettings(@Nullable Duration every) {
+public record ExpectedBackupSettings(@Nullable Duration every) {
     /** Returns zero if no backups are expected. */
-    Duration interval() {
+    public Duration interval() {
         return every == null ? Duration.ZERO : every;
     }
 }

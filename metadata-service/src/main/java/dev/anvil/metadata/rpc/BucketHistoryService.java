@@ -44,6 +44,7 @@ import dev.anvil.api.v1.UndeleteRequest;
 import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
+import dev.anvil.metadata.backup.PurgedContentFinder;
 import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -96,6 +97,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     private final InstantSource clock;
     private final AuditLog audit;
     private final DatabaseSpaceGuard space;
+    private final PurgedContentFinder purgedContent;
 
     BucketHistoryService(
             BucketStore buckets,
@@ -108,7 +110,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             HistoryExpiry expiry,
             InstantSource clock,
             AuditLog audit,
-            DatabaseSpaceGuard space) {
+            DatabaseSpaceGuard space,
+            PurgedContentFinder purgedContent) {
         this.buckets = buckets;
         this.histories = histories;
         this.changes = changes;
@@ -120,6 +123,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         this.clock = clock;
         this.audit = audit;
         this.space = space;
+        this.purgedContent = purgedContent;
     }
 
     @Override
@@ -351,6 +355,14 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
             PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
             histories.wipeDeadline().ifPresent(time -> response.setWipedBy(ProtoTimestamps.message(time)));
+            List<PurgedContentFinder.Holder> holders = purgedContent.find(bucket.id(), key);
+            holders.forEach(holder -> response.addBackups(holder.backup()));
+            if (holders.stream().allMatch(holder -> holder.until() != null)) {
+                holders.stream()
+                        .map(PurgedContentFinder.Holder::until)
+                        .max(Comparator.naturalOrder())
+                        .ifPresent(time -> response.setBackupsUntil(ProtoTimestamps.message(time)));
+            }
             return response.setVersions(versions)
                     .addAllRemainingBranches(buckets.find(remaining).stream()
                             .sorted(Comparator.comparingInt(branch -> remaining.indexOf(branch.id())))

@@ -42,33 +42,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import software.amazon.awssdk.core.exception.SdkException;
 
 /** These commands use the files and the databases directly. The API has no call that reads or changes a backup. */
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "Back up and restore the catalogue: the list of objects, their history, users, keys and settings.",
+        description = "Back up and restore the objects with their versions and history, the users, keys and settings.",
         footer = {
             "",
             "A PLACE is a folder, or a bucket of another store: https://HOST/BUCKET/PREFIX, with"
-                    + " ANVIL_BACKUP_ACCESS_KEY and ANVIL_BACKUP_SECRET_KEY. The content of objects stays on the drives.",
+                    + " ANVIL_BACKUP_ACCESS_KEY and ANVIL_BACKUP_SECRET_KEY.",
             "",
             "Examples:",
             "  anvil up --backup-to /mnt/backups     creates one every day",
             "  anvil backup create --to /mnt/backups",
-            "  anvil backup list"
+            "  anvil backup list",
+            "  anvil up --from-backup /mnt/backups   starts a new store from the newest one"
         },
         subcommands = {
             BackupCommands.Create.class,
             BackupCommands.ListAll.class,
+            BackupCommands.Verify.class,
             BackupCommands.Restore.class,
+            BackupCommands.TakeOver.class,
             BackupCommands.Delete.class
         })
 public final class BackupCommands {
     private static final String PLACE_HELP = "A folder or the URL of a bucket (default: that of the schedule).";
+
+    private static final int INCOMPLETE = 3;
 
     /** What all subcommands share. */
     @Command(mixinStandardHelpOptions = true, sortOptions = false)
@@ -94,7 +97,7 @@ public final class BackupCommands {
             BackupVariables environment = BackupVariables.read(folder, System.getenv());
             try {
                 return run(InstanceLock.holder(folder).isPresent() ? environment.ofRunningInstance() : environment);
-            } catch (SQLException | FlywayException | SdkException e) {
+            } catch (SQLException | FlywayException e) {
                 throw new CommandFailure(FailureMessage.of(e), e);
             }
         }
@@ -142,6 +145,11 @@ public final class BackupCommands {
                 description = "Then delete all but the newest N backups in this place (default: delete none).")
         private int keep = Integer.MAX_VALUE;
 
+        @Option(
+                names = "--catalogue-only",
+                description = "Leave out the content of the objects, so that a restore needs the drives.")
+        private boolean catalogueOnly;
+
         @Override
         int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
             InvalidSettingException.throwIf(keep < 1, "--keep", keep, "give at least 1");
@@ -150,13 +158,76 @@ public final class BackupCommands {
                 // A typing error must not count as a failed backup.
                 BackupSettings.requireFolder("--to", address);
             }
-            Backups.Created created = new Backups(environment).create(address, keep, output::line);
-            created.warning().ifPresent(this::warn);
+            boolean withContents = !catalogueOnly
+                    && !BackupSettings.read(SettingSources.ofVariables(environment.variables()))
+                            .catalogueOnly();
+            Backups.Created created =
+                    new Backups(environment).create(address, new Backups.Options(keep, withContents), output::line);
+            created.warnings().forEach(this::warn);
             output.show(
-                    Map.of("name", created.name(), "place", address, "tested", created.tested()),
+                    Map.of(
+                            "name",
+                            created.name(),
+                            "place",
+                            address,
+                            "tested",
+                            created.tested(),
+                            "complete",
+                            created.complete()),
                     () -> "The backup " + created.name() + " was created. " + testResult(created.tested())
-                            + "\nA restore needs the drives and " + InstanceVariables.SECRET_ENCRYPTION_KEY
+                            + "\nA restore needs " + (withContents ? "only that place" : "the drives") + " and "
+                            + InstanceVariables.SECRET_ENCRYPTION_KEY
                             + ". Keep that key elsewhere.");
+            return withContents && !created.complete() ? INCOMPLETE : 0;
+        }
+    }
+
+    @Command(
+            name = "verify",
+            description = "Read all backups in a place, and replace the packs that are damaged or missing.",
+            footer = {"", "The exit code is 3 if a backup is incomplete afterwards."})
+    static final class Verify extends Subcommand {
+        @Option(names = "--from", paramLabel = "PLACE", description = PLACE_HELP)
+        private @Nullable String from;
+
+        @Override
+        int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
+            Backups.Verified verified =
+                    new Backups(environment).verify(requiredPlace(environment, "--from", from), output::line);
+            verified.warnings().forEach(this::warn);
+            output.show(
+                    verified,
+                    () -> "Read " + HumanReadableText.count(verified.backups(), "backup") + " and "
+                            + HumanReadableText.count(verified.packs(), "pack") + ". "
+                            + (verified.incomplete().isEmpty()
+                                    ? "All backups are complete."
+                                    : "These backups are incomplete:\n  "
+                                            + String.join("\n  ", verified.incomplete())));
+            return verified.incomplete().isEmpty() ? 0 : INCOMPLETE;
+        }
+    }
+
+    @Command(
+            name = "take-over",
+            description = "Make a store that was started from a backup the successor of its original.")
+    static final class TakeOver extends Subcommand {
+        @Mixin
+        private final ConsentMixin consent = new ConsentMixin();
+
+        @Override
+        int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
+            if (!consent.permits(
+                    output,
+                    () -> "This store will replicate, send notifications and alerts, and create and delete"
+                            + " backups in place of its original, which must not run any more.")) {
+                return 0;
+            }
+            boolean wasDrill = new Backups(environment).takeOver();
+            boolean hasSchedule = place(environment, "--to", null).isPresent();
+            output.show(
+                    Map.of("wasDrill", wasDrill),
+                    () -> "This store is now the successor."
+                            + (hasSchedule ? "" : " To continue the daily backups, start it with --backup-to PLACE."));
             return 0;
         }
     }
@@ -167,7 +238,7 @@ public final class BackupCommands {
                 : "Its file is intact, but it could not be tested by a restore.";
     }
 
-    @Command(name = "list", description = "List the backups, and whether the drives have their shards.")
+    @Command(name = "list", description = "List the backups, and whether they are complete.")
     static final class ListAll extends Subcommand {
         @Option(names = "--from", paramLabel = "PLACE", description = "A folder or a bucket (default: all known ones).")
         private @Nullable String from;
@@ -198,13 +269,14 @@ public final class BackupCommands {
         }
 
         private static String table(List<BackupInfo> backups) {
-            Table table = new Table("NAME", "PLACE", "SIZE", "STATE", "REMARKS");
+            Table table = new Table("NAME", "PLACE", "CATALOGUE", "OBJECTS", "STATE", "REMARKS");
             backups.forEach(backup -> table.row(
                     backup.name(),
                     backup.place(),
                     backup.bytes()
                             .map(bytes -> new HumanReadableBytes(bytes).toString())
                             .orElse(""),
+                    backup.objects() ? "included" : "on the drives",
                     backup.state().name().toLowerCase(Locale.ROOT),
                     String.join("; ", backup.remarks())));
             return table.render();
@@ -213,8 +285,17 @@ public final class BackupCommands {
 
     @Command(name = "restore", description = "Replace the catalogue of a stopped instance by a backup.")
     static final class Restore extends Subcommand {
-        @Parameters(paramLabel = "NAME", description = "The backup, as `anvil backup list` shows it.")
+        @Parameters(
+                paramLabel = "NAME",
+                arity = "0..1",
+                description = "The backup, as `anvil backup list` shows it (default with --new-store: the newest).")
         private String name = "";
+
+        @Option(
+                names = "--new-store",
+                description =
+                        "Do what `anvil up --from-backup` does, without starting: for separate services and Kubernetes.")
+        private boolean newStore;
 
         @Option(names = "--from", paramLabel = "PLACE", description = PLACE_HELP)
         private @Nullable String from;
@@ -237,8 +318,20 @@ public final class BackupCommands {
             BackupVariables environment = given.withKey(EncryptionKeyPrompt.read(given.folder(), given.variables()));
             String address = requiredPlace(environment, "--from", from);
             Backups backups = new Backups(environment);
-            backups.requireFile(address, name);
-            BackupInfo.warning(name, readCatalogue(environment)).ifPresent(this::warn);
+            if (newStore) {
+                InvalidSettingException.throwIf(
+                        dryRun || drives != null, "--new-store", "set", "leave out --dry-run and --drives");
+                restoreAsNewStore(backups, environment.folder(), address);
+                return 0;
+            }
+            InvalidSettingException.throwIf(
+                    name.isEmpty(), "NAME", "missing", "give a name that `anvil backup list` shows");
+            boolean hasContents = backups.hasContents(address, name);
+            Optional<BackupInfo.Recorded> recorded = readCatalogue(environment);
+            if (!hasContents
+                    || recorded.filter(known -> known.names().contains(name)).isPresent()) {
+                BackupInfo.warning(name, recorded).ifPresent(this::warn);
+            }
             if (dryRun || !confirmed) {
                 output.lines("""
                         A restore undoes every change since the backup, in all buckets, and replaces the copies of the \
@@ -255,6 +348,18 @@ public final class BackupCommands {
             }
             restore(backups, environment.folder(), address);
             return 0;
+        }
+
+        private void restoreAsNewStore(Backups backups, DataFolder folder, String address)
+                throws IOException, SQLException, InterruptedException {
+            Files.createDirectories(folder.root());
+            try (InstanceLock _ = InstanceLock.acquire(folder)
+                    .orElseThrow(() -> new CommandFailure("anvil is running in " + folder))) {
+                String restored = backups.restoreAsNewStore(
+                        address, Optional.of(name).filter(given -> !given.isEmpty()), List.of(), output::line);
+                boolean hasNode = !System.getenv().containsKey(KnownSetting.REGIONAL_DATABASE_URL.name());
+                output.show(Map.of("name", restored), () -> StartFromBackup.describe(restored, folder, hasNode));
+            }
         }
 
         private void restore(Backups backups, DataFolder folder, String address)
@@ -293,12 +398,12 @@ public final class BackupCommands {
         }
     }
 
-    @Command(name = "delete", description = "Delete a backup, and the shards that only it has kept.")
+    @Command(name = "delete", description = "Delete a backup, and the content that only it has kept.")
     static final class Delete extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The backup, as `anvil backup list` shows it.")
         private String name = "";
 
-        @Option(names = "--keep-file", description = "Only release its shards, for example if its place is gone.")
+        @Option(names = "--keep-file", description = "Only forget it, for example if its place is gone.")
         private boolean keepFile;
 
         @Mixin
@@ -310,7 +415,7 @@ public final class BackupCommands {
             if (!consent.permits(output, () -> loss(recorded))) {
                 return 0;
             }
-            new Backups(environment).delete(name, keepFile);
+            new Backups(environment).delete(name, keepFile, output::line);
             output.show(Map.of("name", name), () -> "The backup " + name + " is no longer kept.");
             return 0;
         }

@@ -4,10 +4,12 @@ import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.standalone.service.RunningServices;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
@@ -29,18 +31,22 @@ public final class BackupSchedule implements BackgroundTask.Work {
 
     private final DataFolder folder;
     private final BackupSettings settings;
+    private final RunningServices services;
     private volatile Optional<String> failure = Optional.empty();
 
-    private BackupSchedule(DataFolder folder, BackupSettings settings) {
+    private BackupSchedule(DataFolder folder, BackupSettings settings, RunningServices services) {
+        this.services = services;
         this.folder = folder;
         this.settings = settings;
     }
 
     /** The task needs a ready instance. A node without the role metadata creates no backups. */
-    public static BackgroundTask task(UpSettings settings) {
+    public static BackgroundTask task(UpSettings settings, RunningServices services) {
         BackupSettings backups = settings.backups();
-        if (settings.roles().runs(ServiceRole.METADATA) && (backups.place().isPresent() || backups.turnedOff())) {
-            return new BackgroundTask(NAME, new BackupSchedule(settings.folder(), backups))
+        boolean mayBeDrill = Files.exists(settings.folder().startedFrom());
+        if (settings.roles().runs(ServiceRole.METADATA)
+                && (backups.place().isPresent() || backups.turnedOff() || mayBeDrill)) {
+            return new BackgroundTask(NAME, new BackupSchedule(settings.folder(), backups, services))
                     .hangsAfter(Duration.ofHours(12));
         }
         return new BackgroundTask(NAME, () -> {
@@ -70,12 +76,22 @@ public final class BackupSchedule implements BackgroundTask.Work {
     }
 
     private Duration createIfDue() throws IOException, SQLException, InterruptedException {
-        Backups backups =
-                new Backups(BackupVariables.read(folder, System.getenv()).ofRunningInstance());
+        Backups backups = new Backups(BackupVariables.read(folder, System.getenv())
+                .ofRunningInstance()
+                .within(services));
+        if (backups.followOriginal()) {
+            return CHECK_INTERVAL;
+        }
         if (settings.turnedOff()) {
             backups.endSchedule();
             return Duration.ZERO;
         }
-        return backups.createIfDue(settings.place().orElseThrow(), settings.every(), settings.keep());
+        if (settings.place().isEmpty()) {
+            return Duration.ZERO;
+        }
+        return backups.createIfDue(
+                settings.place().get(),
+                settings.every(),
+                new Backups.Options(settings.keep(), !settings.catalogueOnly()));
     }
 }

@@ -9,10 +9,14 @@ import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DriveAccess;
 import dev.anvil.postgres.NodeSettings;
 import dev.anvil.postgres.backup.BackupEnvironment;
+import dev.anvil.postgres.backup.DriveContents;
 import dev.anvil.postgres.member.CatalogueTakeover;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.vault.WrappedKeys;
 import dev.anvil.standalone.database.DatabaseWiring;
 import dev.anvil.standalone.database.StoredNodeSettings;
+import dev.anvil.standalone.service.RunningServices;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
@@ -25,10 +29,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The data folder and the variables with which backups are created and restored. The folder may be empty. */
-record BackupVariables(DataFolder folder, Map<String, String> variables) implements BackupEnvironment {
+/**
+ * The data folder and the variables with which backups are created and restored. The folder may be empty.
+ *
+ * @param services present within the process of the instance
+ */
+record BackupVariables(DataFolder folder, Map<String, String> variables, Optional<RunningServices> services)
+        implements BackupEnvironment {
 
     /** As for {@code anvil up}, the variables of the process override the files of the folder. */
     static BackupVariables read(DataFolder folder, Map<String, String> process) throws IOException {
@@ -43,20 +53,49 @@ record BackupVariables(DataFolder folder, Map<String, String> variables) impleme
         given.remove(DatabaseSecrets.PASSWORD);
         given.putAll(Secrets.inEffect(variables, given));
         variables.putAll(given);
-        return new BackupVariables(folder, variables);
+        return new BackupVariables(folder, variables, Optional.empty());
     }
 
     /** The databases and secrets of the running instance are the right ones, whatever a shell has set. */
     BackupVariables ofRunningInstance() throws IOException {
         Map<String, String> all = new HashMap<>(variables);
         all.putAll(WrappedKeys.of(variables).unwrap(EnvFile.valuesIn(folder.nodeEnv())));
-        return new BackupVariables(folder, all);
+        return new BackupVariables(folder, all, services);
+    }
+
+    BackupVariables within(RunningServices running) {
+        return new BackupVariables(folder, variables, Optional.of(running));
     }
 
     BackupVariables withKey(String encryptionKey) {
         Map<String, String> all = new HashMap<>(variables);
         all.put(InstanceVariables.SECRET_ENCRYPTION_KEY, encryptionKey);
-        return new BackupVariables(folder, all);
+        return new BackupVariables(folder, all, services);
+    }
+
+    @Override
+    public DriveContents openDrives() throws IOException {
+        if (services.isEmpty()) {
+            return ClusterDrives.connect(folder, variables);
+        }
+        ServiceChannelFactory channels = services.get().channels();
+        return new ClusterDrives(channels.open(services.get().membership()), channels);
+    }
+
+    /** A cache that it shared with its original would give the new store the buckets and keys of that one. */
+    @Override
+    public void adoptSettings(String saved, Optional<String> region) throws IOException {
+        Map<String, String> adopted =
+                new TreeMap<>(new SettingsFile(folder.settings(), saved.lines().toList()).values());
+        adopted.keySet()
+                .removeIf(name -> !name.equals(InstanceVariables.NODE_REGION)
+                        && KnownSetting.named(name)
+                                .filter(setting ->
+                                        setting.isShared() && setting.section() != KnownSetting.Section.CACHES)
+                                .isEmpty());
+        region.ifPresent(name -> adopted.put(InstanceVariables.NODE_REGION, name));
+        adopted.keySet().removeAll(SettingsFile.read(folder).values().keySet());
+        SettingsFile.update(folder, file -> file.with(adopted));
     }
 
     @Override

@@ -174,7 +174,7 @@ final class InstanceConfiguration {
 
     @Bean
     BackgroundTask backups() {
-        return BackupSchedule.task(settings);
+        return BackupSchedule.task(settings, services);
     }
 
     @Bean

@@ -9,6 +9,8 @@ import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,7 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         properties.put("anvil.metadata.bind", LOOPBACK);
         // The node records its own schedule in the catalogue, if it has one.
         properties.put("anvil.backup.every", "");
+        putBackupKey(properties);
         properties.put("anvil.database.global-url", databases.global());
         properties.put("anvil.database.regional-url", databases.regional());
         properties.put(
@@ -137,6 +140,28 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
 
     private boolean hasManagementPort(ServiceRole role) {
         return role == settings.roles().managementService();
+    }
+
+    /** The key for the bucket of the backups may be a part of secrets.env. */
+    private void putBackupKey(Map<String, String> properties) {
+        try {
+            Map<String, String> stored = Secrets.readFile(settings.folder());
+            Map.of(
+                            KnownSetting.ANVIL_BACKUP_ACCESS_KEY,
+                            "anvil.backup.access-key",
+                            KnownSetting.ANVIL_BACKUP_SECRET_KEY,
+                            "anvil.backup.secret-key")
+                    .forEach((setting, property) -> {
+                        if (stored.containsKey(setting.name())
+                                && settings.environment()
+                                        .getOrDefault(setting.name(), "")
+                                        .isBlank()) {
+                            properties.put(property, stored.get(setting.name()));
+                        }
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void putKeys(Map<String, String> properties) {

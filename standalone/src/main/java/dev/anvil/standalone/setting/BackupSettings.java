@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * @param place a folder or the URL of a bucket; empty if there is no schedule
  * @param turnedOff whether an earlier schedule was ended on purpose
  */
-public record BackupSettings(Optional<String> place, boolean turnedOff, Duration every, int keep) {
+public record BackupSettings(
+        Optional<String> place, boolean turnedOff, Duration every, int keep, boolean catalogueOnly) {
     private static final int MAX_KEEP = 1_000;
     private static final Pattern BUCKET = Pattern.compile("https?://[\\w.:\\[\\]-]+(/\\w[\\w.-]*)+/?");
     private static final Duration MIN_EVERY = Duration.ofMinutes(1);
@@ -39,7 +40,8 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
                         .orElse(Duration.ofDays(1)),
                 sources.get(KnownSetting.ANVIL_BACKUP_KEEP)
                         .map(setting -> setting.number(1, MAX_KEEP))
-                        .orElse(7));
+                        .orElse(7),
+                sources.flag(KnownSetting.ANVIL_BACKUP_CATALOGUE_ONLY, false));
     }
 
     /** Refuses a missing folder. A bucket is accepted without a request. */

@@ -13,7 +13,7 @@ public record QuicMultiaddr(String text, String host, int port) {
             "/(?:ip4|ip6|dns|dns4|dns6)/([^/]+)/udp/([0-9]{1,5})/quic-v1(?:/p2p/[1-9A-HJ-NP-Za-km-z]+)?");
     private static final int MAX_PORT = 65_535;
 
-    static QuicMultiaddr parse(String name, String text) {
+    public static QuicMultiaddr parse(String name, String text) {
         Matcher matcher = FORMAT.matcher(text.strip());
         if (matcher.matches() && Integer.parseInt(matcher.group(2)) <= MAX_PORT) {
             return new QuicMultiaddr(text.strip(), matcher.group(1), Integer.parseInt(matcher.group(2)));

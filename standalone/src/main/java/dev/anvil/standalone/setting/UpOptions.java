@@ -133,7 +133,7 @@ public final class UpOptions {
     @Option(
             names = "--backup-to",
             paramLabel = "PLACE",
-            description = "A folder or the URL of a bucket for daily backups of the catalogue, or off. ANVIL_BACKUP_TO")
+            description = "A folder or the URL of a bucket for daily backups, or off. ANVIL_BACKUP_TO")
     @Nullable
     String backupTo;
 

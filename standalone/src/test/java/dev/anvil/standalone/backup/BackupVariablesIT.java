@@ -109,7 +109,8 @@ class BackupVariablesIT {
                 List.of(state -> state.add(from, fresh), state -> state.use(from, to), state -> state.finish(to));
         for (UnaryOperator<SecretState> step : steps) {
             secrets.change(node, SecretKind.ENCRYPTION_KEY, step);
-            assertThatThrownBy(() -> new Backups(before).create(backups.toString(), 1, _ -> {}))
+            assertThatThrownBy(() ->
+                            new Backups(before).create(backups.toString(), new Backups.Options(1, false), _ -> {}))
                     .hasMessageContaining("was rotated");
             BackupVariables.read(node, VARIABLES).requireNoLaterKey();
         }

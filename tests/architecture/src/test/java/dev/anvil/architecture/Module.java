@@ -23,6 +23,7 @@ enum Module {
     RUNTIME,
     LIBP2P,
     BLOB,
+    BACKUP,
     BROKER,
     CATALOGUE,
     POLICY,
@@ -46,6 +47,7 @@ enum Module {
             PLACEMENT,
             RUNTIME,
             BLOB,
+            BACKUP,
             BROKER,
             CATALOGUE,
             POLICY,
@@ -64,9 +66,9 @@ enum Module {
             case CLIENT -> EnumSet.of(MODEL, S3, STATUS);
             case DATAFOLDER -> EnumSet.of(MODEL);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
-            case BROKER -> EnumSet.of(MODEL, RUNTIME);
+            case BACKUP, BROKER -> EnumSet.of(MODEL, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
-            case POSTGRES -> EnumSet.of(MODEL, NATIVECODE, FAILOVER, RUNTIME, DATAFOLDER);
+            case POSTGRES -> EnumSet.of(MODEL, NATIVECODE, FAILOVER, RUNTIME, DATAFOLDER, BACKUP);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
@@ -90,6 +92,7 @@ enum Module {
                     POLICY,
                     S3,
                     SIGNATURE,
+                    BACKUP,
                     BROKER,
                     SELECT -> false;
             case STATUS,

@@ -56,6 +56,7 @@ class ModulesTest {
                 "Backups",
                 "BackupEnvironment",
                 "BackupInfo",
+                "DriveContents",
                 "DatabaseMove",
                 "PostgresServerUrl",
                 "PostgresSession",

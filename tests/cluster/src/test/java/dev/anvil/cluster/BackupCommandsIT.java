@@ -31,14 +31,14 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
-/** Follows docs/operations/backup.md with the commands {@code anvil backup}. */
+/** Follows docs/operations/backup.md with backups of the catalogue alone. */
 @RunsIn(Level.DATABASES)
 class BackupCommandsIT {
     private static final String BUCKET = "photos";
     private static final String KEY = "ANVIL_SECRET_ENCRYPTION_KEY";
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Map<String, String> QUICK_DELETION =
-            Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s");
+            Map.of("ANVIL_HISTORY_RETENTION", "0s", "ANVIL_RECLAIM_DELAY", "1s", "ANVIL_BACKUP_CATALOGUE_ONLY", "true");
 
     @TempDir
     private Path folder;
@@ -57,7 +57,7 @@ class BackupCommandsIT {
             await().atMost(LIMIT).until(() -> up.log().contains("A backup was created"));
             put(s3, "kept");
             CompletableFuture<Tool.Outcome> creation = CompletableFuture.supplyAsync(
-                    () -> up.anvil("backup", "create", "--keep", "1"), Thread::startVirtualThread);
+                    () -> up.anvil("backup", "create", "--catalogue-only", "--keep", "1"), Thread::startVirtualThread);
             await().atMost(LIMIT).pollInterval(Duration.ofMillis(200)).until(() -> {
                 put(s3, "overwritten");
                 return creation.isDone();
@@ -108,7 +108,7 @@ class BackupCommandsIT {
             up.anvil("admin", "verify").succeeded();
         }
         Tool stopped = new Tool(folder, Map.of());
-        stopped.run(anvil(fresh, "backup", "create")).succeeded();
+        stopped.run(anvil(fresh, "backup", "create", "--catalogue-only")).succeeded();
         assertThat(stopped.run(anvil(fresh, "backup", "delete", name)).output())
                 .contains("This gives up the backup", "--yes");
         stopped.run(anvil(fresh, "backup", "delete", name, "--yes")).succeeded();
@@ -133,7 +133,7 @@ class BackupCommandsIT {
                 put(s3, "before");
             }
             new Tool(folder, urls)
-                    .run(anvil(data, "backup", "create", "--to", backups.toString()))
+                    .run(anvil(data, "backup", "create", "--catalogue-only", "--to", backups.toString()))
                     .succeeded();
 
             earlier.execute("anvil_global", "create schema anvil_restore");

@@ -129,7 +129,8 @@ class BackupSpeedIT {
         Path place = Files.createDirectory(folder.resolve("backups"));
         LongAccumulator oldest = new LongAccumulator(Math::max, 0);
         try (PostgresSession primary = PostgresSession.open(up.value("REGIONAL_DATABASE_URL"));
-                ChildProcess command = start(up, up.data(), "backup", "create", "--to", place.toString())) {
+                ChildProcess command =
+                        start(up, up.data(), "backup", "create", "--catalogue-only", "--to", place.toString())) {
             awaitOutput(command, "writing ");
             endStep("backup: copy");
             await().forever().until(() -> {

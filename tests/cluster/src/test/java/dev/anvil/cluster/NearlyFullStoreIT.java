@@ -90,7 +90,8 @@ class NearlyFullStoreIT {
     void undoAndBackupsLastUntilAWriteNeedsTheirSpace() throws IOException {
         startNearlyFull();
         Path backups = Files.createDirectory(folder.resolve("backups"));
-        up.anvil("backup", "create", "--to", backups.toString()).succeeded();
+        up.anvil("backup", "create", "--catalogue-only", "--to", backups.toString())
+                .succeeded();
         assertThat(up.anvil("admin", "drives", "replace", path(0), mount(6, DISK_MIB - 4))
                         .output())
                 .contains("do not fit");

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,13 +36,19 @@ final class SeparateProcesses implements Suite {
 
     /** @param more each adds a replica of a service */
     static SeparateProcesses start(Path folder, Map<String, String> settings, ServiceKind... more) {
+        return start(folder, settings, _ -> {}, more);
+    }
+
+    /** @param preparation gets the variables of the services while their databases are empty */
+    static SeparateProcesses start(
+            Path folder, Map<String, String> settings, Consumer<Map<String, String>> preparation, ServiceKind... more) {
         try {
             Files.createDirectories(folder);
             EmbeddedPostgres postgres = ClusterDatabases.start();
             SeparateProcesses suite = new SeparateProcesses(postgres, services(folder, List.of(more)));
             Map<String, String> environment = suite.environment();
             suite.services.forEach(service -> service.set(environment).set(settings));
-            suite.start();
+            suite.start(preparation);
             return suite;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -63,7 +70,7 @@ final class SeparateProcesses implements Suite {
         return List.copyOf(services);
     }
 
-    private Map<String, String> environment() {
+    Map<String, String> environment() {
         Map<String, String> environment = new HashMap<>(
                 ClusterDatabases.settings("127.0.0.1", postgres.getPort(), REGION, "all services have this secret"));
         environment.put("ANVIL_ADMIN_CLIENT_ID", ADMINISTRATOR.id());
@@ -86,8 +93,9 @@ final class SeparateProcesses implements Suite {
      * The services could start in any order. They are started in groups, because a small machine is faster with a few
      * JVMs at a time.
      */
-    private void start() {
+    private void start(Consumer<Map<String, String>> preparation) {
         try {
+            preparation.accept(environment());
             for (List<ServiceKind> together : List.of(
                     List.of(ServiceKind.MEMBERSHIP, ServiceKind.METADATA),
                     List.of(ServiceKind.STORAGE, ServiceKind.WORKER, ServiceKind.GATEWAY))) {

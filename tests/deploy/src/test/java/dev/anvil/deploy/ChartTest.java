@@ -313,7 +313,7 @@ class ChartTest {
     }
 
     @Test
-    void backupJobReachesTheDatabases() {
+    void backupJobReachesTheDatabasesAndTheDrives() {
         String place = "backup.to=https://s3.example.com/backups";
         List<HasMetadata> objects = Chart.objects(
                 Chart.renderWith(place, "backup.existingSecret=keys", "tls.trustedAuthorities=authorities"));
@@ -329,7 +329,17 @@ class ChartTest {
         assertThat(container.getArgs()).containsExactly("backup", "create", "--keep", "7");
         assertThat(container.getEnv())
                 .map(EnvVar::getName)
-                .contains("GLOBAL_DATABASE_URL", "REGIONAL_DATABASE_URL", "ANVIL_SECRET_ENCRYPTION_KEY");
+                .contains("GLOBAL_DATABASE_URL", "REGIONAL_DATABASE_URL", "ANVIL_SECRET_ENCRYPTION_KEY")
+                .contains("ANVIL_CLUSTER_SECRET", "MEMBERSHIP_ADDRS");
+        for (String service : List.of("anvil-storage", "anvil-membership")) {
+            assertThat(named(objects, NetworkPolicy.class, service)
+                            .getSpec()
+                            .getIngress()
+                            .getFirst()
+                            .getFrom())
+                    .map(source -> source.getPodSelector().getMatchLabels().get(COMPONENT))
+                    .contains("backup");
+        }
         assertThat(named(objects, NetworkPolicy.class, "anvil-postgres")
                         .getSpec()
                         .getIngress()

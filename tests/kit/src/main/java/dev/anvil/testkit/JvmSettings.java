@@ -11,7 +11,7 @@ public final class JvmSettings {
 
     /** The C2 compiler pays off only in processes that run under load for minutes, and not if ten run at once. */
     public static List<String> options() {
-        return List.of(Level.RULES, Level.QUICK, Level.CI, Level.KILLS, Level.UPGRADES, Level.DATABASES)
+        return List.of(Level.RULES, Level.QUICK, Level.CI, Level.KILLS, Level.UPGRADES, Level.DATABASES, Level.BACKUPS)
                         .containsAll(LEVELS)
                 ? List.of("-XX:TieredStopAtLevel=1")
                 : List.of();

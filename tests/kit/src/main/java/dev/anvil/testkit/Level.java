@@ -32,6 +32,7 @@ public enum Level {
             "-Danvil.disconnects=10000",
             "-Danvil.test.jvm="),
     DATABASES("databases that are full, fail over, or are restored"),
+    BACKUPS("backups with their objects, and stores that start from them", "-Danvil.backups.rounds=6"),
     KILLS("processes that are killed under load", "-Danvil.linearizability.steps=2000"),
     NODES("nodes that join, leave and are cut off"),
     FAILOVERS("three joined machines, of which any one fails in any way", "-Danvil.failovers.minutes=120"),

@@ -188,8 +188,8 @@ public final class FindingCollector {
             findings.add(new Finding(
                     Kind.NO_BACKUP,
                     Severity.WARN,
-                    "The catalogue has no backup",
-                    "No object can be read without it. `anvil up --backup-to FOLDER` creates one every day."));
+                    "The store has no backup",
+                    "`anvil up --backup-to FOLDER` creates one every day."));
         }
     }
 

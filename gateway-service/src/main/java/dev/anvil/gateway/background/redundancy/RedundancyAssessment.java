@@ -72,7 +72,7 @@ final class RedundancyAssessment {
                         number(Condition.UNREADABLE)),
                 new Repair(
                         blobs.census().getRepairedBlobs(),
-                        number(Condition.REPAIRING),
+                        number(Condition.REPAIRING) + number(Condition.IN_BACKUP),
                         blobs.census().hasRepairMillisLeft()
                                 ? Math.max(1, blobs.census().getRepairMillisLeft() / 1_000)
                                 : 0),
@@ -146,6 +146,9 @@ final class RedundancyAssessment {
         }
         if (EphemeralMode.isEnabled()) {
             return "This store is ephemeral and keeps nothing";
+        }
+        if (number(Condition.IN_BACKUP) > 0) {
+            return count(number(Condition.IN_BACKUP), "object is", "objects are") + " only in the backup";
         }
         if (store.disks() > 0) {
             String disk = drives.missing() > 0 ? "more disk" : "disk";
@@ -237,7 +240,7 @@ final class RedundancyAssessment {
         if (drives.areOnOneDisk()) {
             return Optional.of(sharedDisks);
         }
-        if (!blobs.survives().isReadable() || blobs.isCounting()) {
+        if (!blobs.survives().isReadable() || blobs.isCounting() || number(Condition.IN_BACKUP) > 0) {
             return Optional.empty();
         }
         if (weakestDegraded() > 0) {
@@ -312,6 +315,15 @@ final class RedundancyAssessment {
                     "Until the count is complete, Anvil assumes the worst case."));
         }
         servers.forEach(server -> addCatalogue(server, findings));
+        if (backup.drill()) {
+            findings.add(
+                    new Finding(
+                            Kind.NO_BACKUP,
+                            Severity.WARN,
+                            "This store is a drill",
+                            "It was started from a backup, so it creates no backups, does not replicate, and sends no"
+                                    + " notifications or alerts. If the original is gone for good, run `anvil backup take-over`."));
+        }
         if (backup.allIncomplete()) {
             findings.add(new Finding(
                     Kind.NO_BACKUP,
@@ -327,6 +339,9 @@ final class RedundancyAssessment {
                     Severity.WARN,
                     "The last backup has failed",
                     "The reason: " + backup.failure()));
+        } else if (!backup.warning().isEmpty() && !backup.overdue()) {
+            findings.add(
+                    new Finding(Kind.BACKUP_FAILED, Severity.WARN, "The backups need attention", backup.warning()));
         } else if (backup.overdue()) {
             findings.add(new Finding(
                     Kind.BACKUP_FAILED,
@@ -353,6 +368,13 @@ final class RedundancyAssessment {
                             severity,
                             subject + " being repaired",
                             "Do not remove a drive or stop a node until the repair has ended."));
+                case IN_BACKUP ->
+                    Optional.of(new Finding(
+                            Kind.OBJECTS_DEGRADED,
+                            Severity.WARN,
+                            subject + " being fetched from the backup",
+                            "Clients can read them meanwhile. Keep the place of the backup reachable until this has"
+                                    + " ended. If their number does not fall, `anvil admin tasks list` says why."));
                 case DRIVE_ABSENT ->
                     Optional.of(new Finding(
                             Kind.OBJECTS_DEGRADED,

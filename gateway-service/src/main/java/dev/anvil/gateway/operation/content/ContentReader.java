@@ -8,6 +8,7 @@ import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
+import dev.anvil.catalogue.blob.BackedUpBlobs;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
 import dev.anvil.gateway.operation.encryption.DataKey;
@@ -37,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Reads the content of objects from their blobs. */
+/** Reads the content of objects from their blobs. If the drives have too few shards, it tries the backups. */
 @Component
 public final class ContentReader {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReader.class);
@@ -55,11 +56,17 @@ public final class ContentReader {
     /** The same for a new client in a crowd: more units than its socket takes. */
     private static final int FIRST_SINGLE_UNITS = 4;
 
+    /** A read from a backup holds as much memory as one from the drives, which has a stripe and reads ahead. */
+    private static final int BACKUP_READ_BYTES = 1 << 20;
+
+    private static final int BACKUP_WRITE_BYTES = 256 << 10;
+
     private static final int LAYOUT_BYTES = 1 << 10;
     private static final int BLOB_OFFSET_BYTES = 24;
 
     private final BlobReader reader;
     private final ObjectCatalogue objects;
+    private final BackedUpBlobs backups;
     private final DamageListener damageListener;
     private final PinRenewer pinRenewer;
     private final PlacementViewSource views;
@@ -67,11 +74,13 @@ public final class ContentReader {
     public ContentReader(
             BlobReader reader,
             ObjectCatalogue objects,
+            BackedUpBlobs backups,
             DamageListener damageListener,
             PinRenewer pinRenewer,
             PlacementViewSource views) {
         this.reader = reader;
         this.objects = objects;
+        this.backups = backups;
         this.damageListener = damageListener;
         this.pinRenewer = pinRenewer;
         this.views = views;
@@ -191,15 +200,17 @@ public final class ContentReader {
         BlobLayout layout = part.blob();
         for (int changes = 0; ; changes++) {
             try {
-                readRest(part, layout, key, progress);
+                readRest(part, key, progress, fromDrives(layout, progress));
                 return;
             } catch (TooFewShardsException e) {
-                if (changes == MAX_LAYOUT_CHANGES) {
-                    throw unreadable(e);
-                }
-                BlobStatus.Known status = lookUpAgain(layout, e).orElseThrow(() -> unreadable(e));
-                if (status.layout().equals(layout)) {
-                    throw status instanceof BlobStatus.Live && e.isLost() ? lost(layout, e) : unreadable(e);
+                BlobStatus.Known status = lookUpAgain(layout, e).orElse(null);
+                if (status == null || status.layout().equals(layout) || changes == MAX_LAYOUT_CHANGES) {
+                    if (readRestFromBackup(part, key, progress)) {
+                        return;
+                    }
+                    boolean isLost =
+                            status instanceof BlobStatus.Live && status.layout().equals(layout) && e.isLost();
+                    throw isLost ? lost(layout, e) : unreadable(e);
                 }
                 layout = status.layout();
                 LOG.info(
@@ -223,13 +234,36 @@ public final class ContentReader {
         return RefusalReason.TOO_FEW_SHARDS.failure(String.valueOf(e.getMessage()), e);
     }
 
-    private void readRest(PartLayout part, BlobLayout blob, @Nullable DataKey key, Progress progress)
-            throws IOException {
+    private BlobSource fromDrives(BlobLayout blob, Progress progress) {
+        return (range, sink) -> reader.read(blob, range, progress.singleUnits, sink, damageListener);
+    }
 
+    /** Returns false if no backup has the rest of the part. */
+    private boolean readRestFromBackup(PartLayout part, @Nullable DataKey key, Progress progress) throws IOException {
+        progress.heldBytes += BACKUP_READ_BYTES;
+        try {
+            readRest(part, key, progress, new BackupSource(part.blob()));
+            return true;
+        } catch (NotInBackup _) {
+            return false;
+        } finally {
+            progress.heldBytes -= BACKUP_READ_BYTES;
+        }
+    }
+
+    private static void readRest(PartLayout part, @Nullable DataKey key, Progress progress, BlobSource source)
+            throws IOException {
+        BlobLayout blob = part.blob();
         long to = Math.min(progress.end, part.offset() + EncryptedRanges.contentLength(blob, key != null));
         for (long from = Math.max(progress.next, part.offset()); from < to; from = progress.next) {
+            ByteRange range = new ByteRange(from - part.offset(), to - from);
             try {
-                readSome(blob, key, new ByteRange(from - part.offset(), to - from), progress);
+                if (key == null) {
+                    source.read(range, progress);
+                } else {
+                    DecryptingSink sink = key.decryptingSink(blob.blob(), blob.length(), range, progress);
+                    source.read(sink.encryptedRange(), sink);
+                }
                 return;
             } catch (ClientIsBehind _) {
                 progress.awaitClient();
@@ -237,19 +271,48 @@ public final class ContentReader {
         }
     }
 
-    private void readSome(BlobLayout blob, @Nullable DataKey key, ByteRange range, Progress progress)
-            throws IOException {
-        if (key == null) {
-            reader.read(blob, range, progress.singleUnits, progress, damageListener);
-        } else {
-            DecryptingSink sink = key.decryptingSink(blob.blob(), blob.length(), range, progress);
-            reader.read(blob, sink.encryptedRange(), progress.singleUnits, sink, damageListener);
+    /** The stored bytes of one blob. */
+    private interface BlobSource {
+        void read(ByteRange range, BlobSink sink) throws IOException;
+    }
+
+    /** Keeps the bytes that it has fetched last, so that a slow client does not cause their download again. */
+    private final class BackupSource implements BlobSource {
+        private final BlobId blob;
+        private ByteBuffer fetched = ByteBuffer.allocate(0);
+        private long fetchedFrom;
+
+        BackupSource(BlobLayout layout) {
+            this.blob = layout.blob();
         }
+
+        @Override
+        public void read(ByteRange range, BlobSink sink) throws IOException {
+            long next = range.offset();
+            while (next < range.end()) {
+                if (next < fetchedFrom || next >= fetchedFrom + fetched.remaining()) {
+                    fetched = backups.read(blob, next, range.end(), BACKUP_READ_BYTES)
+                            .orElseThrow(NotInBackup::new)
+                            .slice();
+                    fetchedFrom = next;
+                }
+                int from = (int) (next - fetchedFrom);
+                int length =
+                        Math.clamp(range.end() - next, 0, Math.min(BACKUP_WRITE_BYTES, fetched.remaining() - from));
+                sink.write(fetched.slice(from, length));
+                next += length;
+            }
+        }
+    }
+
+    /** No backup has an intact copy of the next bytes. */
+    private static final class NotInBackup extends IOException {
+        private static final long serialVersionUID = 1;
     }
 
     /** Returns the current layout of the blob, because workers may have moved its shards or changed its scheme. */
     private Optional<BlobStatus.Known> lookUpAgain(BlobLayout blob, TooFewShardsException failure) {
-        return failure.damages().stream().anyMatch(ShardDamage::isLoss)
+        return failure.isLost() || failure.damages().stream().anyMatch(ShardDamage::isLoss)
                 ? Optional.ofNullable(objects.layouts(List.of(blob.blob())).get(blob.blob()))
                 : Optional.empty();
     }

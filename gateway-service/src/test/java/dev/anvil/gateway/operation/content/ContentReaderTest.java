@@ -16,8 +16,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +121,25 @@ final class ContentReaderTest {
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
                         failure -> assertThat(failure.kind()).isEqualTo(ServiceFailure.Kind.UNAVAILABLE));
+    }
+
+    @Test
+    void lostContentIsReadFromABackup() throws IOException {
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        gateway.reader.read(version, null, ByteRange.whole(SIZE), stored);
+        byte[] content = stored.toByteArray();
+        gateway.backup = ranges -> ranges.stream()
+                .collect(Collectors.toMap(
+                        one -> one,
+                        one -> ByteBuffer.wrap(content, (int) one.range().offset(), (int)
+                                one.range().length())));
+        gateway.drives.loseEverything();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        gateway.reader.read(version, null, new ByteRange(7, SIZE - 10), out);
+
+        assertThat(Arrays.mismatch(out.toByteArray(), Arrays.copyOfRange(content, 7, SIZE - 3)))
+                .isNegative();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.backup.BackupPlace;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
@@ -19,14 +20,22 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Creates backups while clients are served, and deletes old ones. The caller holds the lock of the rows.
+ * Creates backups while clients are served, and deletes old ones. The caller holds the lock of the rows. A backup of
+ * the catalogue alone has only the steps on the right.
  *
  * <pre>
- *   row: shards are kept → copy → snapshots → file → test by a restore → row is finished → old backups are deleted
+ *   copy the live blobs, check a sample
+ *                                            row: shards are kept → copy → snapshots → file
+ *   copy the blobs since then, write the index
+ *                                            test by a restore → row is finished → old backups are deleted
+ *   prune
  * </pre>
  */
 record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, BackupRows rows, BackupPlace place) {
     private static final String SIZE = "select pg_database_size(current_database())";
+
+    /** The file has no indexes, and is compressed. */
+    private static final int DATABASE_BYTES_PER_FILE_BYTE = 8;
 
     /** Unlike in a finally block, a failure of this step does not hide an earlier one. */
     private interface Cleanup extends AutoCloseable {
@@ -34,69 +43,107 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
         void close() throws IOException, SQLException;
     }
 
-    /**
-     * A failure is also recorded in the catalogue, so that the status shows it.
-     *
-     * @param keep the number of backups that remain in the place
-     */
-    static BackupRows.Row create(
+    /** @param warnings what the run has found, although it has not failed */
+    record Result(BackupRows.Row row, List<String> warnings) {}
+
+    /** A failure is also recorded in the catalogue, so that the status shows it. */
+    static Result create(
             BackupEnvironment environment,
             DatabaseUrls databases,
             BackupRows rows,
             Supplier<BackupPlace> opener,
-            int keep,
+            Backups.Options options,
             Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
+        requireNoDrill(rows);
         try (BackupPlace place = opener.get()) {
             BackupCreator creator = new BackupCreator(environment, databases, rows, place);
             creator.discardUnfinished();
+            Optional<ContentBackup> contents = options.withContents()
+                    ? Optional.of(new ContentBackup(environment, databases, rows, place, progress))
+                    : Optional.empty();
             try (Cleanup _ = creator::discardUnfinished) {
-                creator.store(BackupName.create(Instant.now(), rows.catalogue()), progress);
+                creator.store(contents, options.keep(), progress);
             }
-            creator.deleteOld(keep, progress);
-            return rows.newestFirst().getFirst();
+            if (!rows.areDeletionsHalted()) {
+                creator.deleteOld(options, progress);
+                if (contents.isPresent()) {
+                    contents.get().prune();
+                }
+            }
+            List<String> warnings = contents.map(ContentBackup::warnings).orElse(List.of());
+            rows.noteWarnings(warnings);
+            return new Result(rows.newestFirst().getFirst(), warnings);
         } catch (IOException | SQLException | RuntimeException e) {
             if (Thread.interrupted()) {
                 // The instance is stopping, and its next start repeats the backup.
                 throw new InterruptedException(FailureMessage.of(e));
             }
-            try (Cleanup _ = () -> rows.noteFailure(FailureMessage.of(e))) {
+            try (Cleanup _ = () -> rows.noteFailure(FailureMessage.inFull(e))) {
                 throw e;
             }
         }
     }
 
-    private void store(BackupName name, Consumer<String> progress)
+    static void requireNoDrill(BackupRows rows) throws SQLException {
+        if (rows.isDrill()) {
+            throw new CommandFailure("this store is a drill, which neither creates nor deletes backups. If its original"
+                    + " is gone for good, run `anvil backup take-over` first");
+        }
+    }
+
+    private void store(Optional<ContentBackup> contents, int keep, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
-        BackupFile file = BackupFile.of(environment, place, name);
-        BackupFile.Manifest manifest;
+        long databaseBytes;
         boolean servesClients;
         try (PostgresSession global = PostgresSession.open(databases.global());
                 PostgresSession regional = PostgresSession.open(databases.regional())) {
             String keyId = global.text("select key_id from key_check");
-            if (!file.encryption().hasKey(keyId)) {
+            if (!new BackupEncryption(environment.variables()).hasKey(keyId)) {
                 throw new CommandFailure(BackupEncryption.KEY + " is not the key of this catalogue (" + keyId + ")");
             }
-            manifest = new BackupFile.Manifest(
-                    rows.catalogue(),
-                    global.number(SIZE) + regional.number(SIZE),
-                    SavedNodeFiles.of(environment, databases));
+            databaseBytes = global.number(SIZE) + regional.number(SIZE);
             // An included server has no location while it runs only for a command.
             servesClients = global.isTrue("coalesce(current_setting('anvil.location', true), '') <> ''");
         }
-        rows.begin(name, place.address());
+        requireOtherStore();
+        long generation = 0;
+        if (contents.isPresent()) {
+            contents.get().open();
+            contents.get().requireOwnPlace();
+            contents.get().copyLiveBlobs(databaseBytes / DATABASE_BYTES_PER_FILE_BYTE);
+            contents.get().checkSample();
+            contents.get().replaceDamagedPacks(true);
+            generation = contents.get().beginGeneration(keep);
+        }
+        Instant started = Instant.now();
+        BackupName name = BackupName.create(started, rows.catalogue());
+        BackupFile file = BackupFile.of(environment, place, name);
+        BackupFile.Manifest manifest =
+                new BackupFile.Manifest(rows.catalogue(), databaseBytes, SavedNodeFiles.of(environment, databases));
+        rows.begin(name, place.address(), generation);
         try (ScratchPostgres scratch = new ScratchPostgres(environment.folder())) {
             DatabaseUrls source = servesClients ? copyIfPossible(scratch, manifest, progress) : databases;
             progress.accept("writing " + name + " to " + place.address());
-            write(source, file, manifest);
+            write(source, file, manifest, contents);
         }
-        if (rows.storesFileOf(name)) {
+        if (contents.isPresent()) {
+            contents.get().complete(name, generation, started);
+        }
+        progress.accept("testing it by a restore");
+        rows.finish(name, file.test(environment.folder(), progress));
+        if (contents.isPresent()) {
+            contents.get().noteFinished();
+        }
+    }
+
+    private void requireOtherStore() throws IOException, SQLException {
+        BackupName probe = BackupName.create(Instant.now(), rows.catalogue());
+        if (place.isInOwnStore(probe.file(), () -> rows.storesFileOf(probe))) {
             throw new CommandFailure(
                     place.address() + " is a bucket of this installation, which cannot be read when the"
                             + " backup is needed: give a folder or another store");
         }
-        progress.accept("testing it by a restore");
-        rows.finish(name, file.test(environment.folder(), progress));
     }
 
     /** Returns the databases to read. A backup that delays vacuum is better than none (ADR 77). */
@@ -119,7 +166,8 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
         }
     }
 
-    private void write(DatabaseUrls source, BackupFile file, BackupFile.Manifest manifest)
+    private void write(
+            DatabaseUrls source, BackupFile file, BackupFile.Manifest manifest, Optional<ContentBackup> contents)
             throws IOException, SQLException, InterruptedException {
         try (PostgresSession global = PostgresSession.open(source.global());
                 PostgresSession regional = PostgresSession.open(source.regional())) {
@@ -129,6 +177,9 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             environment.requireNoLaterKey();
             // A copy may have commits that still wait for the standbys. This later commit confirms them too.
             rows.describe(file.name(), regional);
+            if (contents.isPresent()) {
+                contents.get().noteSnapshot(regional);
+            }
             file.write(manifest, global, regional);
         }
     }
@@ -139,24 +190,42 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             if (!row.finished()) {
                 rows.forget(row.name());
                 if (row.place().equals(place.address())) {
-                    place.delete(row.name());
+                    boolean _ = deleteFiles(place, row);
                 }
             }
         }
     }
 
-    /** Deletes only what this catalogue has recorded, and nothing until an operator has accepted a restored one. */
-    private void deleteOld(int keep, Consumer<String> progress) throws SQLException, IOException {
-        if (rows.areDeletionsHalted()) {
-            return;
+    /** Returns false if object lock still protects the backup. */
+    static boolean deleteFiles(BackupPlace place, BackupRows.Row row) throws IOException {
+        if (row.hasContents()) {
+            // The index was written later, so its lock ends later.
+            return place.delete(PlaceFiles.indexPath(row.name(), row.generation()))
+                    && place.delete(row.name().file());
         }
+        return place.delete(row.name().file());
+    }
+
+    /**
+     * Deletes only what this catalogue has recorded. A backup of the catalogue alone supersedes none with objects. The
+     * caller waits until an operator has accepted a restored catalogue.
+     */
+    private void deleteOld(Backups.Options options, Consumer<String> progress) throws SQLException, IOException {
         List<BackupRows.Row> here = rows.newestFirst().stream()
                 .filter(row -> row.place().equals(place.address()))
                 .toList();
-        for (BackupName name : superseded(here, place.list().keySet(), keep)) {
-            progress.accept("deleting the old backup " + name);
-            place.delete(name);
-            rows.forget(name);
+        Set<BackupName> files = PlaceFiles.of(place).backups().keySet();
+        List<BackupName> amongAll = superseded(here, files, options.keep());
+        List<BackupName> amongFull =
+                superseded(here.stream().filter(BackupRows.Row::hasContents).toList(), files, options.keep());
+        for (BackupRows.Row row : here) {
+            boolean isOld = row.hasContents()
+                    ? options.withContents() && amongFull.contains(row.name())
+                    : amongAll.contains(row.name());
+            if (isOld && deleteFiles(place, row)) {
+                rows.forget(row.name());
+                progress.accept("deleted the old backup " + row.name());
+            }
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.backup.BackupPlace;
+import dev.anvil.backup.PieceInputStream;
+import dev.anvil.backup.PieceOutputStream;
 import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DataFormat;
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * Encrypts a stream in pieces with AES-GCM, like <a href="https://eprint.iacr.org/2015/189">STREAM</a>.
  * Each file has a key of its own, derived from the encryption key and a salt. A piece is bound to the name of the
- * backup and to its position, and an empty one marks the end. So no byte is returned that was changed or moved, and a
+ * backup or index and to its position, and an empty one marks the end. So no byte is returned that was changed or moved, and a
  * file cannot be cut off, or pass for another backup.
  *
  * <pre>
@@ -76,7 +79,7 @@ final class BackupEncryption {
         return keysById.containsKey(id);
     }
 
-    void encrypt(BackupName name, OutputStream file, BackupPlace.Source source)
+    void encrypt(String name, OutputStream file, BackupPlace.Source source)
             throws IOException, SQLException, InterruptedException {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
@@ -98,7 +101,7 @@ final class BackupEncryption {
         encrypting.accept(new byte[0], 0);
     }
 
-    InputStream decrypt(BackupName name, InputStream file) throws IOException {
+    InputStream decrypt(String name, InputStream file) throws IOException {
         DataFormat.refusal("the backup " + name, readFormat(name, file)).ifPresent(refusal -> {
             throw new CommandFailure(refusal);
         });
@@ -116,7 +119,7 @@ final class BackupEncryption {
         });
     }
 
-    private static int readFormat(BackupName name, InputStream file) throws IOException {
+    private static int readFormat(String name, InputStream file) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = file.read(); next != '\n' && next >= 0 && line.length() < MAX_FIRST_LINE; next = file.read()) {
             line.append((char) next);
@@ -127,7 +130,7 @@ final class BackupEncryption {
         return Integer.parseInt(line.substring(MAGIC.length()));
     }
 
-    private static byte[] read(BackupName name, InputStream file, int length) throws IOException {
+    private static byte[] read(String name, InputStream file, int length) throws IOException {
         byte[] bytes = file.readNBytes(length);
         if (bytes.length < length) {
             throw damaged(name);
@@ -135,7 +138,7 @@ final class BackupEncryption {
         return bytes;
     }
 
-    private static CommandFailure damaged(BackupName name) {
+    private static CommandFailure damaged(String name) {
         return new CommandFailure("the backup " + name + " is damaged, or its file was renamed: use another one");
     }
 
@@ -143,7 +146,7 @@ final class BackupEncryption {
         return Hashes.hmacSha256(installationKey, "anvil-backup", salt);
     }
 
-    private static byte[] context(BackupName name, long index) {
+    private static byte[] context(String name, long index) {
         return (name + "/" + index).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -30,6 +30,17 @@ public interface BackupEnvironment {
 
     CatalogueSchemas schemas();
 
+    /** @throws dev.anvil.model.CommandFailure if the store does not run, or cannot be reached */
+    DriveContents openDrives() throws IOException;
+
+    /**
+     * Gives a new store the settings that all nodes of its original have shared, unless it has its own.
+     *
+     * @param saved the text of the original's {@code settings.env}
+     * @param region the only region of the catalogue, if it has just one
+     */
+    void adoptSettings(String saved, Optional<String> region) throws IOException;
+
     /** Fails if the catalogue may have a key by now that the variables lack. */
     void requireNoLaterKey() throws IOException;
 

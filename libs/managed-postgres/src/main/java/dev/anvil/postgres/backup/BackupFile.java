@@ -1,8 +1,9 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.backup.BackupPlace;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
-import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.zip.Deflater;
@@ -25,23 +27,23 @@ import java.util.zip.InflaterInputStream;
  * The file of a backup. Within the encryption it has the manifest, and then the compressed dumps of the global and the
  * regional database. The manifest is not compressed, so that the size of the file reveals nothing about its secrets.
  */
-record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryption, CatalogueSchemas schemas) {
+record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryption, BackupEnvironment environment) {
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** @param databaseBytes the size of both databases on disk */
     record Manifest(UUID catalogue, long databaseBytes, SavedNodeFiles node) {}
 
     static BackupFile of(BackupEnvironment environment, BackupPlace place, BackupName name) {
-        return new BackupFile(place, name, new BackupEncryption(environment.variables()), environment.schemas());
+        return new BackupFile(place, name, new BackupEncryption(environment.variables()), environment);
     }
 
     /** Both sessions have {@linkplain DatabaseDump#takeSnapshot taken a snapshot}. */
     void write(Manifest manifest, PostgresSession global, PostgresSession regional)
             throws IOException, SQLException, InterruptedException {
-        place.write(
-                name,
+        var _ = place.write(
+                name.file(),
                 manifest.databaseBytes(),
-                file -> encryption.encrypt(name, file, plain -> {
+                file -> encryption.encrypt(name.value(), file, plain -> {
                     DataOutputStream head = new DataOutputStream(plain);
                     head.writeUTF(manifest.catalogue().toString());
                     head.writeLong(manifest.databaseBytes());
@@ -50,15 +52,21 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
                             DataOutputStream dumps = new DataOutputStream(new BufferedOutputStream(
                                     new DeflaterOutputStream(plain, deflater, BUFFER_BYTES), BUFFER_BYTES))) {
                         DatabaseDump.write(global, dumps);
-                        DatabaseDump.write(regional, dumps);
+                        DatabaseDump.write(regional, dumps, IndexFile.TABLES);
                     }
                 }));
     }
 
     Manifest manifest() throws IOException {
-        try (InputStream file = place.read(name)) {
-            return readManifest(encryption.decrypt(name, file));
+        return readManifest(open());
+    }
+
+    private InputStream open() throws IOException {
+        BackupPlace.StoredFile file = PlaceFiles.of(place).backups().get(name);
+        if (file == null) {
+            throw new CommandFailure(place.address() + " has no backup " + name);
         }
+        return encryption.decrypt(name.value(), place.read(file));
     }
 
     private static Manifest readManifest(InputStream plain) throws IOException {
@@ -66,20 +74,36 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
         return new Manifest(UUID.fromString(head.readUTF()), head.readLong(), SavedNodeFiles.readFrom(head));
     }
 
-    /** Fills two empty databases. The catalogue then deletes no shards until an operator allows it. */
-    void restoreInto(DatabaseUrls target) throws IOException, SQLException, InterruptedException {
-        try (InputStream file = place.read(name);
-                InputStream plain = encryption.decrypt(name, file)) {
+    /**
+     * Fills two empty databases, also with the index of the place. The catalogue then deletes no shards until an
+     * operator allows it.
+     */
+    void restoreInto(DatabaseUrls target, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
+        try (InputStream plain = open()) {
             Manifest _ = readManifest(plain);
             try (DataInputStream dumps =
                     new DataInputStream(new BufferedInputStream(new InflaterInputStream(plain), BUFFER_BYTES))) {
-                DatabaseDump.load(dumps, schemas.global(), target.global());
-                DatabaseDump.load(dumps, schemas.regional(), target.regional());
+                DatabaseDump.load(dumps, environment.schemas().global(), target.global());
+                DatabaseDump.load(dumps, environment.schemas().regional(), target.regional());
                 plain.transferTo(OutputStream.nullOutputStream());
             }
         }
         try (BackupRows rows = BackupRows.open(target)) {
-            rows.markRestored(name);
+            PlaceFiles files = PlaceFiles.of(place);
+            boolean hasContents = files.hasIndex(name);
+            rows.markRestored(name, hasContents);
+            if (!files.indexesOf(rows.catalogue()).isEmpty()) {
+                ContentBackup contents = new ContentBackup(environment, target, rows, place, progress);
+                if (!contents.load(files, Optional.of(name).filter(_ -> hasContents)) && hasContents) {
+                    throw new CommandFailure(
+                            "no index that covers the backup " + name + " can be read: use another backup");
+                }
+                contents.compareWithPlace();
+                if (hasContents) {
+                    rows.requireIndexCovers(name);
+                }
+            }
         }
     }
 
@@ -97,15 +121,17 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
                 requireIntact(FailureMessage.of(e), progress);
                 return false;
             }
-            restoreInto(empty);
+            restoreInto(empty, progress);
             return true;
         }
     }
 
     private void requireIntact(String whyUntested, Consumer<String> progress) throws IOException {
         progress.accept("it cannot be tested by a restore: " + whyUntested);
-        try (InputStream file = place.read(name)) {
-            encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream());
-        }
+        requireIntact();
+    }
+
+    void requireIntact() throws IOException {
+        open().transferTo(OutputStream.nullOutputStream());
     }
 }

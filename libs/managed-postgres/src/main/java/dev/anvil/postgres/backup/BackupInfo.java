@@ -8,8 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A line of {@code anvil backup list}. */
-public record BackupInfo(String name, String place, Optional<Long> bytes, State state, List<String> remarks) {
+/**
+ * A line of {@code anvil backup list}.
+ *
+ * @param bytes the size of the file of the catalogue. The backups of a place share the content of their objects
+ * @param objects whether the backup contains the objects, and not only the catalogue
+ */
+public record BackupInfo(
+        String name, String place, Optional<Long> bytes, boolean objects, State state, List<String> remarks) {
     public enum State {
         COMPLETE,
         /** Some of its objects may have lost their content. */
@@ -33,24 +39,34 @@ public record BackupInfo(String name, String place, Optional<Long> bytes, State 
     }
 
     /** Joins the files of one place with the rows for it. */
-    static List<BackupInfo> of(String place, Map<BackupName, Long> files, Optional<Recorded> recorded) {
+    static List<BackupInfo> of(String place, PlaceFiles files, Optional<Recorded> recorded) {
         List<BackupInfo> backups = new ArrayList<>();
-        Map<BackupName, Long> unknown = new HashMap<>(files);
+        Map<BackupName, Long> unknown = new HashMap<>();
+        files.backups().forEach((name, file) -> unknown.put(name, file.bytes()));
         for (BackupRows.Row row : recorded.map(Recorded::rows).orElse(List.of())) {
             Optional<Long> bytes = Optional.ofNullable(unknown.remove(row.name()));
             if (bytes.isPresent() || row.place().equals(place)) {
                 backups.add(new BackupInfo(
-                        row.name().value(), place, bytes, stateOf(row, bytes.isPresent()), row.remarks()));
+                        row.name().value(),
+                        place,
+                        bytes,
+                        row.hasContents(),
+                        stateOf(row, bytes.isPresent() && (!row.hasContents() || files.hasIndex(row.name()))),
+                        row.remarks()));
             }
         }
         unknown.forEach((name, bytes) -> backups.add(new BackupInfo(
                 name.value(),
                 place,
                 Optional.of(bytes),
+                files.hasIndex(name),
                 State.UNKNOWN,
                 recorded.stream()
                         .map(known -> name.isOf(known.catalogue())
-                                ? "this catalogue does not know it, so a sweep may delete or have deleted its shards"
+                                ? "this catalogue does not know it"
+                                        + (files.hasIndex(name)
+                                                ? ""
+                                                : ", so a sweep may delete or have deleted its shards")
                                 : "it is of another catalogue")
                         .toList())));
         backups.sort(Comparator.comparing(BackupInfo::name));

@@ -44,6 +44,15 @@ record BackupName(String value) {
                 .map(BackupName::new);
     }
 
+    static boolean isValid(String text) {
+        return VALID.matcher(text).matches();
+    }
+
+    /** Returns the beginning of the id of its catalogue. */
+    String cataloguePart() {
+        return value.substring(value.indexOf('Z') + 2, value.lastIndexOf('-'));
+    }
+
     private static String partOf(UUID catalogue) {
         return "-" + catalogue.toString().substring(0, 8) + "-";
     }

@@ -5,6 +5,7 @@ import dev.anvil.datafolder.EnvFile;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.task.TaskType;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.DriveAccess;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -36,10 +38,19 @@ import java.util.function.Consumer;
 /**
  * Makes a backup the catalogue of a stopped installation. It never deletes a catalogue. After an interruption, the
  * installation either starts as it was or refuses to start, and the restore can be repeated.
+ *
+ * @param isNewStore whether the installation is an empty one, which gets the content from the backup too
  */
 record BackupRestorer(
-        BackupEnvironment environment, BackupFile file, List<Path> namedDrives, Consumer<String> progress) {
+        BackupEnvironment environment,
+        BackupFile file,
+        List<Path> namedDrives,
+        boolean isNewStore,
+        Consumer<String> progress) {
     private static final int PASSWORD_BYTES = 32;
+
+    private static final Set<TaskType> TASKS_OF_DRIVES =
+            EnumSet.of(TaskType.RECLAIM_BLOB, TaskType.REPAIR_BLOB, TaskType.SWEEP_DRIVE, TaskType.REBALANCE);
 
     /**
      * The caller holds the lock of the data folder.
@@ -49,14 +60,18 @@ record BackupRestorer(
     void restore(Optional<DatabaseUrls> external) throws IOException, SQLException, InterruptedException {
         DataFolder folder = environment.folder();
         BackupFile.Manifest manifest = file.manifest();
-        findOwnDrives(manifest.catalogue());
-        Map<String, String> secrets = manifest.node()
-                .mergeSecrets(
-                        WrappedKeys.of(environment.variables()).unwrap(EnvFile.valuesIn(folder.secrets())),
-                        environment.variables());
+        if (isNewStore) {
+            requireNewStore();
+        } else {
+            findOwnDrives(manifest.catalogue());
+        }
+        SavedNodeFiles node = isNewStore ? manifest.node().withOnlyEncryptionKeys() : manifest.node();
+        Map<String, String> secrets = node.mergeSecrets(
+                WrappedKeys.of(environment.variables()).unwrap(EnvFile.valuesIn(folder.secrets())),
+                environment.variables());
         String password = secrets.computeIfAbsent(DatabaseSecrets.PASSWORD, _ -> newPassword());
         if (external.isPresent()) {
-            restoreExternal(external.get(), manifest.node(), secrets);
+            restoreExternal(external.get(), manifest, node, secrets);
             return;
         }
         new LocalCatalogue(folder).requireNoOtherDatabases(environment.settings());
@@ -66,13 +81,46 @@ record BackupRestorer(
         try {
             progress.accept("loading the backup into " + beside);
             try (TemporaryPostgres server = new TemporaryPostgres(beside)) {
-                file.restoreInto(server.start(password));
+                load(server.start(password), manifest);
             }
-            writeNodeFiles(manifest.node(), secrets);
+            writeNodeFiles(node, secrets);
             // A new data folder knows the other members only now.
             swap(new PostgresFolder(beside).data(), environment.checkTakeover(progress));
         } finally {
             TemporaryPostgres.delete(beside);
+        }
+    }
+
+    private void load(DatabaseUrls target, BackupFile.Manifest manifest)
+            throws IOException, SQLException, InterruptedException {
+        file.restoreInto(target, progress);
+        if (!isNewStore) {
+            return;
+        }
+        try (PostgresSession global = PostgresSession.open(target.global());
+                PostgresSession regional = PostgresSession.open(target.regional());
+                BackupRows rows = BackupRows.open(target)) {
+            regional.execute("select forget_drives()");
+            regional.execute("vacuum analyze blob");
+            global.update("delete from task where type = any (?)", (Object)
+                    TASKS_OF_DRIVES.stream().mapToInt(TaskType::number).toArray());
+            List<String> regions = global.column("select name from region");
+            environment.adoptSettings(
+                    manifest.node().others().settings(),
+                    regions.stream().filter(_ -> regions.size() == 1).findAny());
+            BackupInfo.warning(
+                            file.name().value(),
+                            Optional.of(new BackupInfo.Recorded(manifest.catalogue(), rows.newestFirst())))
+                    .ifPresent(warning -> progress.accept("WARNING  " + warning));
+        }
+    }
+
+    private void requireNewStore() throws IOException {
+        if (new LocalCatalogue(environment.folder()).exists()
+                || !cataloguesOfDrives().isEmpty()) {
+            throw new CommandFailure(
+                    environment.folder() + " or its drives belong to a store already: give a new folder"
+                            + " with --data DIR and empty drives, or use `anvil backup restore NAME` to go back to a backup");
         }
     }
 
@@ -86,6 +134,9 @@ record BackupRestorer(
         DataFolder folder = environment.folder();
         new EnvFile(WrappedKeys.of(environment.variables()).wrap(secrets)).write(folder.secrets());
         node.addMissingFiles(folder);
+        if (isNewStore) {
+            DurableFile.write(folder.startedFrom(), file.name() + "\n");
+        }
     }
 
     /** The mark lets the next start replace the copies on the drives, so it must never apply to the former data. */
@@ -104,7 +155,8 @@ record BackupRestorer(
         DurableFile.move(restored, data);
     }
 
-    private void restoreExternal(DatabaseUrls target, SavedNodeFiles node, Map<String, String> secrets)
+    private void restoreExternal(
+            DatabaseUrls target, BackupFile.Manifest manifest, SavedNodeFiles node, Map<String, String> secrets)
             throws IOException, SQLException, InterruptedException {
         try (PostgresSession global = PostgresSession.open(target.global());
                 PostgresSession regional = PostgresSession.open(target.regional())) {
@@ -119,7 +171,7 @@ record BackupRestorer(
                                 : "create schema " + SchemaMigrations.UNFINISHED_RESTORE);
             }
             progress.accept("loading the backup into the databases at " + PostgresServerUrl.parse(target.regional()));
-            file.restoreInto(target);
+            load(target, manifest);
             writeNodeFiles(node, secrets);
             for (PostgresSession database : databases) {
                 database.execute("drop schema " + SchemaMigrations.UNFINISHED_RESTORE);
@@ -143,8 +195,7 @@ record BackupRestorer(
         return database.isTrue("to_regnamespace('" + SchemaMigrations.UNFINISHED_RESTORE + "') is not null");
     }
 
-    /** Installations may share a key and a place, as the regions of one cluster do. */
-    private void findOwnDrives(UUID catalogue) throws IOException {
+    private Set<UUID> cataloguesOfDrives() {
         DataFolder folder = environment.folder();
         Set<UUID> catalogues = new HashSet<>();
         for (Path drive : namedDrives.isEmpty() ? folder.existingDrives() : namedDrives) {
@@ -159,6 +210,12 @@ record BackupRestorer(
                 progress.accept("the drive " + drive + " cannot be read: " + FailureMessage.of(e));
             }
         }
+        return catalogues;
+    }
+
+    /** Installations may share a key and a place, as the regions of one cluster do. */
+    private void findOwnDrives(UUID catalogue) throws IOException {
+        Set<UUID> catalogues = cataloguesOfDrives();
         if (!catalogues.isEmpty() && !catalogues.contains(catalogue)) {
             throw new CommandFailure("the backup is of the catalogue " + catalogue + ", but the drives belong to "
                     + catalogues + ": choose another backup, or mount the drives of this one");
@@ -167,6 +224,6 @@ record BackupRestorer(
             throw new CommandFailure(
                     "there are no used drives in " + namedDrives + ": mount them, or correct --drives");
         }
-        environment.drives().relocate(folder, namedDrives);
+        environment.drives().relocate(environment.folder(), namedDrives);
     }
 }

@@ -8,7 +8,9 @@ import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
 import dev.anvil.runtime.database.SchemaMigrations;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** What the regional catalogue records about its backups. {@code R__backups.sql} keeps their shards. */
 final class BackupRows implements AutoCloseable {
@@ -43,6 +46,9 @@ final class BackupRows implements AutoCloseable {
     /**
      * @param purgedBlobs how many of its blobs were purged at most
      * @param lostDrives the drives of the backup that are missing, or of which shards were damaged or repaired
+     * @param generation zero for a backup of the catalogue alone
+     * @param lackingBlobs the blobs of a backup with objects that its place lacks
+     * @param lockedUntil null without object lock
      */
     record Row(
             BackupName name,
@@ -54,9 +60,16 @@ final class BackupRows implements AutoCloseable {
             long purgedBlobs,
             long purgedBytes,
             int lostDrives,
-            int spareShards) {
+            int spareShards,
+            long generation,
+            long lackingBlobs,
+            @Nullable Instant lockedUntil) {
+        boolean hasContents() {
+            return generation > 0;
+        }
+
         boolean isComplete() {
-            return finished && losses.isEmpty() && lostDrives <= spareShards;
+            return finished && losses.isEmpty() && lackingBlobs == 0 && lostDrives <= spareShards;
         }
 
         List<String> remarks() {
@@ -64,6 +77,12 @@ final class BackupRows implements AutoCloseable {
                     new ArrayList<>(losses.stream().map(this::describe).toList());
             if (lostDrives > 0) {
                 remarks.add("shards on " + HumanReadableText.count(lostDrives, "drive") + " were lost or replaced");
+            }
+            if (lackingBlobs > 0) {
+                remarks.add("it lacks the content of " + HumanReadableText.count(lackingBlobs, "object"));
+            }
+            if (lockedUntil != null && lockedUntil.isAfter(Instant.now())) {
+                remarks.add("locked until " + HumanReadableText.localTime(lockedUntil));
             }
             if (finished && !tested) {
                 remarks.add("it could not be tested by a restore");
@@ -91,7 +110,7 @@ final class BackupRows implements AutoCloseable {
 
     /** One process at a time creates or deletes backups. The lock ends with the session. */
     boolean tryLock() throws SQLException {
-        if (session.isTrue("to_regproc('reclaim_or_keep') is null")) {
+        if (session.isTrue("to_regproc('is_in_backup') is null")) {
             throw new CommandFailure(
                     "the database has no catalogue of this version of Anvil: start this version first");
         }
@@ -114,11 +133,32 @@ final class BackupRows implements AutoCloseable {
         return session.isTrue("halted_at is not null from catalogue");
     }
 
+    boolean isDrill() throws SQLException {
+        return session.isTrue("is_drill()");
+    }
+
+    /** The new succession is higher than that of every store which is known to have written to a place. */
+    void takeOver() throws SQLException {
+        session.execute("""
+                update catalogue set drill = false, succession = greatest(
+                    extract(epoch from clock_timestamp()) * 1000, succession + 1, (select max(succession) + 1 from backup_place))""");
+    }
+
+    /** Returns the places from which the census is still fetching blobs. */
+    List<String> placesInUse() throws SQLException {
+        return session.column(
+                "select address from backup_place where exists (select from census_range where degraded)");
+    }
+
+    PackIndex indexOf(String place) throws SQLException {
+        return new PackIndex(session, place);
+    }
+
     List<Row> newestFirst() throws SQLException {
         return session.rows(
                 """
                 select name, place, finished is not null as finished, tested, has_objects, losses, spare_shards,
-                    purged_blobs, purged_bytes,
+                    purged_blobs, purged_bytes, generation, uncopied_blobs + damaged_blobs as lacking, locked_until,
                     (select count(*) from unnest(drives) as id where id = any (missing_drives || repaired_drives)) as lost
                 from backup order by number desc""",
                 (row, _) -> new Row(
@@ -133,15 +173,24 @@ final class BackupRows implements AutoCloseable {
                         row.getLong("purged_blobs"),
                         row.getLong("purged_bytes"),
                         row.getInt("lost"),
-                        row.getInt("spare_shards")));
+                        row.getInt("spare_shards"),
+                        row.getLong("generation"),
+                        row.getLong("lacking"),
+                        Optional.ofNullable(row.getTimestamp("locked_until"))
+                                .map(Timestamp::toInstant)
+                                .orElse(null)));
     }
 
     /**
      * Every blob that is live in a later snapshot is kept. Transactions that are running may have decided against that
      * already, so this waits for their end, as {@code CREATE INDEX CONCURRENTLY} does, without blocking any.
      */
-    void begin(BackupName name, String place) throws SQLException, InterruptedException {
-        session.update("insert into backup (name, place) values (?, ?)", name.value(), place);
+    void begin(BackupName name, String place, long generation) throws SQLException, InterruptedException {
+        session.update(
+                "insert into backup (name, place, generation) values (?, ?, nullif(?, 0))",
+                name.value(),
+                place,
+                generation);
         long started = System.nanoTime();
         Set<String> writers = new HashSet<>(session.column(WRITERS_OF_BLOBS));
         while (!writers.isEmpty()) {
@@ -154,8 +203,7 @@ final class BackupRows implements AutoCloseable {
     }
 
     /**
-     * Records which blobs and drives the snapshot of the other session refers to. Live blobs are recognized by their
-     * references, because a catalogue that is not migrated yet has no names for the states.
+     * Records which blobs the snapshot of the other session refers to, and which drives unless it copies the blobs.
      */
     void describe(BackupName name, PostgresSession snapshot) throws SQLException {
         session.update(
@@ -165,6 +213,9 @@ final class BackupRows implements AutoCloseable {
                             '00000000-0000-0000-0000-000000000000')"""),
                 snapshot.isTrue("exists (select from object_version where not delete_marker)"),
                 name.value());
+        if (session.isTrue("generation is not null from backup where name = '" + name + "'")) {
+            return;
+        }
         Object[] values = snapshot.rows("""
                 select coalesce(array_agg(drive), '{}')::text, coalesce(min(spare), 0)
                 from (
@@ -191,10 +242,38 @@ final class BackupRows implements AutoCloseable {
         return session.isTrue("exists (select from upload where key like '%" + name.file() + "')");
     }
 
-    void finish(BackupName name, boolean tested) throws SQLException {
+    /** @param lockedUntil empty without object lock */
+    void noteContents(BackupName name, long uncopiedBlobs, Optional<Instant> lockedUntil) throws SQLException {
         session.update(
-                "update backup set finished = clock_timestamp(), tested = ? where name = ?", tested, name.value());
+                "update backup set uncopied_blobs = ?, locked_until = nullif(?, '')::timestamptz where name = ?",
+                uncopiedBlobs,
+                lockedUntil.map(Instant::toString).orElse(""),
+                name.value());
+    }
+
+    /** The drives no longer keep anything for a backup that has copied its blobs. */
+    void finish(BackupName name, boolean tested) throws SQLException {
+        session.update("""
+                with released as (
+                    update backup set newest_blob = '00000000-0000-0000-0000-000000000000', losses = '{}', repaired_drives = '{}',
+                        finished = clock_timestamp(), tested = ?
+                    where name = ? and generation is not null)
+                update backup set finished = clock_timestamp(), tested = ? where name = ? and generation is null""", tested, name.value(), tested, name.value());
         session.execute("update backup_status set failed = null, failure = null");
+    }
+
+    void noteWarnings(List<String> warnings) throws SQLException {
+        session.update("update backup_status set warning = nullif(left(?, 1000), '')", String.join(" ", warnings));
+    }
+
+    /** In a restored catalogue, fails unless the index has every blob that the backup is said to contain. */
+    void requireIndexCovers(BackupName name) throws SQLException {
+        long missing = session.number(
+                "select count(distinct blob_id) from (" + PackIndex.missingExtents("true") + ") as missing");
+        if (missing > session.number("select uncopied_blobs from backup where name = '" + name + "'")) {
+            throw new CommandFailure("the index lacks " + HumanReadableText.count(missing, "object") + " of the backup "
+                    + name + ": use another backup");
+        }
     }
 
     void noteFailure(String message) throws SQLException {
@@ -216,10 +295,11 @@ final class BackupRows implements AutoCloseable {
     }
 
     /** A backup from the future, after the clock was corrected, does not count. */
-    Optional<Duration> ageOfNewest(String place) throws SQLException {
+    Optional<Duration> ageOfNewest(String place, boolean needsContents) throws SQLException {
         return session.rows("""
                 select extract(epoch from now() - started)::bigint from backup
-                where place = ? and finished is not null and started <= now() order by number desc limit 1""", (row, _) -> Duration.ofSeconds(row.getLong(1)), place).stream()
+                where place = ? and finished is not null and started <= now() and (generation is not null or not ?)
+                order by number desc limit 1""", (row, _) -> Duration.ofSeconds(row.getLong(1)), place, needsContents).stream()
                 .findFirst();
     }
 
@@ -240,12 +320,16 @@ final class BackupRows implements AutoCloseable {
     }
 
     /** The halt does not depend on the epochs of the drives, which reveal only a backup that is old enough. */
-    void markRestored(BackupName name) throws SQLException {
+    void markRestored(BackupName name, boolean hasContents) throws SQLException {
         session.execute("update catalogue set halted_at = clock_timestamp(), seen_epoch = greatest(seen_epoch, epoch)");
-        session.update("update backup set finished = started, tested = true where name = ?", name.value());
+        session.update(
+                "update backup set finished = started, tested = true, generation = case when ? then generation end where name = ?",
+                hasContents,
+                name.value());
         describe(name, session);
-        session.execute("update backup_status set retaken = null, failed = null, failure = null");
-        session.execute("update backup set losses = losses || 'RESTORE'::text where 'RESTORE' <> all (losses)");
+        session.execute("update backup_status set retaken = null, failed = null, failure = null, warning = null");
+        session.execute("""
+                update backup set losses = losses || 'RESTORE'::text where generation is null and 'RESTORE' <> all (losses)""");
     }
 
     @Override

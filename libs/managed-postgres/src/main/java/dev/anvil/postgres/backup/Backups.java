@@ -1,5 +1,6 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.backup.BackupPlace;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.CommandFailure;
@@ -8,21 +9,26 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.LocalCatalogue;
+import dev.anvil.postgres.database.PostgresSession;
 import dev.anvil.postgres.server.EmbeddedPostgres;
+import dev.anvil.runtime.database.SchemaMigrations;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import software.amazon.awssdk.core.exception.SdkException;
 
 /**
  * The operations on the backups of an installation. The address of a place is an absolute path, or the URL of a bucket
@@ -33,9 +39,18 @@ public final class Backups {
 
     /**
      * @param tested whether it could be tested by a restore
-     * @param warning empty if the backup is complete
+     * @param complete whether all its objects have their content
      */
-    public record Created(String name, boolean tested, Optional<String> warning) {}
+    public record Created(String name, boolean tested, boolean complete, List<String> warnings) {}
+
+    /**
+     * @param keep the number of backups that remain in the place
+     * @param withContents false for a backup of the catalogue alone
+     */
+    public record Options(int keep, boolean withContents) {}
+
+    /** @param incomplete the backups that cannot be restored with all their objects, each with the reason */
+    public record Verified(int backups, long packs, List<String> warnings, List<String> incomplete) {}
 
     /** @param failure why the place cannot be read; its recorded backups are then listed as missing */
     public record Listing(List<BackupInfo> backups, Optional<String> failure) {}
@@ -55,48 +70,129 @@ public final class Backups {
         this.variables = environment.variables();
     }
 
-    /** @param keep the number of backups that remain in the place */
-    public Created create(String address, int keep, Consumer<String> progress)
+    public Created create(String address, Options options, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
-        BackupRows.Row row = withDatabases(databases -> {
+        BackupCreator.Result result = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
                 rows.lock(environment.schemas().regional());
                 return BackupCreator.create(
-                        environment, databases, rows, () -> BackupPlace.of(address, variables), keep, progress);
+                        environment, databases, rows, () -> BackupPlace.of(address, variables), options, progress);
             }
         });
-        return new Created(row.name().value(), row.tested(), BackupInfo.warning(row));
+        BackupRows.Row row = result.row();
+        List<String> warnings =
+                result.warnings().isEmpty() ? BackupInfo.warning(row).stream().toList() : result.warnings();
+        return new Created(row.name().value(), row.tested(), row.isComplete(), warnings);
     }
 
     /** Records the schedule of a running instance, and follows it. Returns the time until the next backup is due. */
-    public Duration createIfDue(String address, Duration every, int keep)
+    public Duration createIfDue(String address, Duration every, Options options)
             throws IOException, SQLException, InterruptedException {
         DatabaseUrls databases = runningDatabases();
         try (BackupRows rows = BackupRows.open(databases)) {
             rows.noteSchedule(every);
-            if (!rows.tryLock()) {
+            if (!rows.tryLock() || rows.isDrill()) {
                 return every;
             }
             Instant now = Instant.now();
-            Duration untilDue = rows.ageOfNewest(address)
+            Duration untilDue = rows.ageOfNewest(address, options.withContents())
                     .map(age -> Duration.between(now, DailyWindow.LOCAL.next(now.minus(age), every)))
                     .orElse(Duration.ZERO);
             if (untilDue.isPositive() && !rows.needsRetake()) {
                 return untilDue;
             }
-            BackupRows.Row created = BackupCreator.create(
+            BackupCreator.Result created = BackupCreator.create(
                     environment,
                     databases,
                     rows,
                     () -> BackupPlace.of(address, variables),
-                    keep,
+                    options,
                     step -> LOG.info("Backup: {}", step));
-            LOG.info("A backup was created: {} {}", created.name(), String.join("; ", created.remarks()));
+            LOG.info(
+                    "A backup was created: {} {}",
+                    created.row().name(),
+                    String.join("; ", created.row().remarks()));
+            created.warnings().forEach(warning -> LOG.warn("Backup: {}", warning));
             if (untilDue.isPositive()) {
                 rows.noteRetake();
             }
             return every;
         }
+    }
+
+    /**
+     * Lets a running drill follow the changes that its original makes to the place. Returns false if the store is no
+     * drill.
+     */
+    public boolean followOriginal() throws IOException, SQLException, InterruptedException {
+        DatabaseUrls databases = runningDatabases();
+        try (BackupRows rows = BackupRows.open(databases)) {
+            boolean isDrill = rows.isDrill();
+            for (String address : isDrill && rows.tryLock() ? rows.placesInUse() : List.<String>of()) {
+                try (BackupPlace place = BackupPlace.of(address, variables)) {
+                    new ContentBackup(environment, databases, rows, place, step -> LOG.info("Backup: {}", step))
+                            .follow();
+                }
+            }
+            return isDrill;
+        }
+    }
+
+    /** Declares the store the successor of its original. Returns whether it was a drill. */
+    public boolean takeOver() throws IOException, SQLException, InterruptedException {
+        return withDatabases(databases -> {
+            try (BackupRows rows = BackupRows.open(databases)) {
+                boolean wasDrill = rows.isDrill();
+                rows.takeOver();
+                return wasDrill;
+            }
+        });
+    }
+
+    /** Reads all backups of this catalogue in the place, and replaces damaged packs unless the store is a drill. */
+    public Verified verify(String address, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
+        return withDatabases(databases -> {
+            try (BackupRows rows = BackupRows.open(databases);
+                    BackupPlace place = BackupPlace.of(address, variables)) {
+                rows.lock(environment.schemas().regional());
+                ContentBackup contents = new ContentBackup(environment, databases, rows, place, progress);
+                contents.open();
+                long packs = contents.checkAll();
+                boolean mayWrite = !rows.isDrill();
+                if (mayWrite) {
+                    contents.requireOwnPlace();
+                }
+                contents.replaceDamagedPacks(mayWrite);
+                if (mayWrite) {
+                    contents.writeIndexIfDamagedOrOutdated();
+                }
+                List<BackupRows.Row> here = rows.newestFirst().stream()
+                        .filter(row -> row.finished() && row.place().equals(address))
+                        .toList();
+                if (here.isEmpty()) {
+                    throw new CommandFailure(address + " has no backup of this store");
+                }
+                List<String> incomplete = new ArrayList<>();
+                for (BackupRows.Row row : here.reversed()) {
+                    problemOf(place, row).ifPresent(problem -> incomplete.add(row.name() + ": " + problem));
+                }
+                rows.noteWarnings(Stream.concat(
+                                contents.warnings().stream(),
+                                incomplete.stream().map(problem -> problem + "."))
+                        .toList());
+                return new Verified(here.size(), packs, contents.warnings(), incomplete);
+            }
+        });
+    }
+
+    private Optional<String> problemOf(BackupPlace place, BackupRows.Row row) throws IOException {
+        try {
+            BackupFile.of(environment, place, row.name()).requireIntact();
+        } catch (CommandFailure e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+        return row.isComplete() ? Optional.empty() : Optional.of(String.join("; ", row.remarks()));
     }
 
     /** Records that the running instance has no schedule any more, so that no backup is reported as overdue. */
@@ -117,18 +213,21 @@ public final class Backups {
     /** @param recorded empty if the catalogue cannot be read */
     public Listing list(String address, Optional<BackupInfo.Recorded> recorded) {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
-            return new Listing(BackupInfo.of(address, place.list(), recorded), Optional.empty());
-        } catch (IOException | SdkException | CommandFailure | InvalidSettingException e) {
-            return new Listing(BackupInfo.of(address, Map.of(), recorded), Optional.of(FailureMessage.of(e)));
+            return new Listing(BackupInfo.of(address, PlaceFiles.of(place), recorded), Optional.empty());
+        } catch (IOException | CommandFailure | InvalidSettingException e) {
+            return new Listing(BackupInfo.of(address, PlaceFiles.NONE, recorded), Optional.of(FailureMessage.of(e)));
         }
     }
 
-    public void requireFile(String address, String name) throws IOException {
+    /** Returns whether the backup contains its objects. Fails if it does not exist. */
+    public boolean hasContents(String address, String name) throws IOException {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
-            BackupFile file = file(place, name);
-            if (!place.list().containsKey(file.name())) {
-                throw new CommandFailure(place.address() + " has no backup " + file.name());
+            BackupName backup = BackupName.parse(name);
+            PlaceFiles files = PlaceFiles.of(place);
+            if (!files.backups().containsKey(backup)) {
+                throw new CommandFailure(place.address() + " has no backup " + backup);
             }
+            return files.hasIndex(backup);
         }
     }
 
@@ -148,12 +247,67 @@ public final class Backups {
     public void restore(String address, String name, List<Path> drives, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
-            new BackupRestorer(environment, file(place, name), drives, progress).restore(externalDatabases());
+            new BackupRestorer(environment, file(place, name), drives, false, progress).restore(externalDatabases());
         }
     }
 
-    /** Releases the shards that only this backup has kept, and deletes its file unless that should stay. */
-    public void delete(String name, boolean keepFile) throws IOException, SQLException, InterruptedException {
+    /** Returns whether the text is the name of a backup or of its file. */
+    public static boolean isName(String text) {
+        return BackupName.isValid(text) || BackupName.ofFile(text).isPresent();
+    }
+
+    /**
+     * Makes an empty installation a drill, which has the catalogue of a backup and reads the objects from its place.
+     * Returns the name of the backup. The caller holds the lock of the data folder.
+     *
+     * @param name empty for the newest backup
+     * @param drives those that the store will use
+     */
+    public String restoreAsNewStore(String address, Optional<String> name, List<Path> drives, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
+        if (name.isPresent() && !hasContents(address, name.get())) {
+            throw new CommandFailure("the backup " + name.get()
+                    + " has only the catalogue, so it needs the former drives:" + " see `anvil backup restore`");
+        }
+        try (BackupPlace place = BackupPlace.of(address, variables)) {
+            BackupFile file = file(
+                    place,
+                    name.isPresent() ? name.get() : newestWithContents(place).value());
+            progress.accept("restoring the catalogue of " + file.name());
+            new BackupRestorer(environment, file, drives, true, progress).restore(externalDatabases());
+            return file.name().value();
+        }
+    }
+
+    private static BackupName newestWithContents(BackupPlace place) throws IOException {
+        Map<String, BackupName> byStore = new TreeMap<>();
+        PlaceFiles.of(place).withContents().forEach(name -> byStore.putIfAbsent(name.cataloguePart(), name));
+        if (byStore.size() != 1) {
+            throw new CommandFailure(
+                    byStore.isEmpty()
+                            ? place.address() + " has no backup that contains objects: see `anvil backup list --from "
+                                    + place.address() + "`"
+                            : place.address() + " has backups of several stores, so name one. Their newest are "
+                                    + byStore.values());
+        }
+        return byStore.values().iterator().next();
+    }
+
+    /** Returns whether the installation has a catalogue that {@link #restoreAsNewStore} has created. */
+    public boolean wasStartedFromBackup() throws IOException, SQLException {
+        Optional<DatabaseUrls> external = externalDatabases();
+        if (Files.notExists(folder.startedFrom()) || external.isEmpty()) {
+            return Files.exists(folder.startedFrom()) && new LocalCatalogue(folder).exists();
+        }
+        try (PostgresSession regional = PostgresSession.open(external.get().regional())) {
+            return regional.isTrue("to_regclass('catalogue') is not null and to_regnamespace('"
+                    + SchemaMigrations.UNFINISHED_RESTORE + "') is null");
+        }
+    }
+
+    /** Frees what only this backup has kept on the drives and in its place, unless the place is to be left alone. */
+    public void delete(String name, boolean keepFile, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
         BackupName backup = BackupName.parse(name);
         BackupRows.Row _ = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
@@ -163,15 +317,39 @@ public final class Backups {
                         .findAny()
                         .orElseThrow(() -> new CommandFailure("this catalogue does not know the backup " + name
                                 + " and keeps no shards for it: delete its file yourself"));
-                if (!keepFile) {
-                    try (BackupPlace place = BackupPlace.of(row.place(), variables)) {
-                        place.delete(backup);
-                    }
+                BackupCreator.requireNoDrill(rows);
+                if (keepFile) {
+                    rows.forget(backup);
+                    rows.indexOf(row.place()).forgetIfUnused();
+                } else {
+                    deleteInPlace(databases, rows, row, progress);
                 }
-                rows.forget(backup);
                 return row;
             }
         });
+    }
+
+    private void deleteInPlace(DatabaseUrls databases, BackupRows rows, BackupRows.Row row, Consumer<String> progress)
+            throws IOException, SQLException, InterruptedException {
+        try (BackupPlace place = BackupPlace.of(row.place(), variables)) {
+            Optional<ContentBackup> contents = row.hasContents()
+                    ? Optional.of(new ContentBackup(environment, databases, rows, place, progress))
+                    : Optional.empty();
+            if (contents.isPresent()) {
+                contents.get().open();
+                contents.get().requireOwnPlace();
+                contents.get().prepareDeletionOf(row.name());
+            }
+            if (!BackupCreator.deleteFiles(place, row)) {
+                throw new CommandFailure(
+                        "object lock at " + place.address() + " still protects the backup " + row.name());
+            }
+            rows.forget(row.name());
+            if (contents.isPresent()) {
+                contents.get().prune();
+                contents.get().warnings().forEach(progress);
+            }
+        }
     }
 
     private BackupFile file(BackupPlace place, String name) {

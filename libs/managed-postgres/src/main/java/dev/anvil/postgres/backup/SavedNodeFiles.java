@@ -61,7 +61,9 @@ record SavedNodeFiles(EnvFile secrets, InstanceFiles others) {
      */
     Map<String, String> mergeSecrets(Map<String, String> stored, Map<String, String> variables) {
         Map<String, String> merged = new TreeMap<>(stored);
-        if (!stored.isEmpty() && !stored.containsKey(BackupEncryption.KEY)) {
+        // On a new machine, the file may have nothing but the key for the bucket of the backups.
+        boolean hasOwnSecrets = stored.keySet().stream().anyMatch(name -> !name.startsWith("ANVIL_BACKUP_"));
+        if (hasOwnSecrets && !stored.containsKey(BackupEncryption.KEY)) {
             // This installation keeps its keys in its configuration, and they must not reach the disk.
             return merged;
         }
@@ -78,6 +80,13 @@ record SavedNodeFiles(EnvFile secrets, InstanceFiles others) {
             merged.put(BackupEncryption.FORMER_KEYS, String.join(",", all.subList(1, all.size())));
         }
         return merged;
+    }
+
+    /** A new store gets its own secrets and identity, so that the nodes of its original do not accept it. */
+    SavedNodeFiles withOnlyEncryptionKeys() {
+        Map<String, String> keys = new TreeMap<>(secrets.values());
+        keys.keySet().retainAll(Set.of(BackupEncryption.KEY, BackupEncryption.FORMER_KEYS));
+        return new SavedNodeFiles(new EnvFile(keys), new InstanceFiles(Map.of()));
     }
 
     /** Writes the settings and the identity of the node, unless the folder has its own. */

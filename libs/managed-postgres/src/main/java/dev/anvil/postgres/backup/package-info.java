@@ -1,4 +1,7 @@
-/** Backups of the catalogue: their files and places, their creation on a schedule, and the restore. */
+/**
+ * Creates, checks and restores backups (ADR 38 and 80). {@link dev.anvil.postgres.backup.Backups} is the entry point,
+ * {@code BackupCreator} has the order of the steps, and {@code ContentBackup} explains how the objects are stored.
+ */
 @NullMarked
 package dev.anvil.postgres.backup;
 

@@ -12,12 +12,15 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.postgresql.copy.CopyIn;
@@ -52,22 +55,24 @@ public final class DatabaseDump {
     /** Writes the snapshot, and ends its transaction. */
     public static void write(PostgresSession source, DataOutputStream out)
             throws SQLException, IOException, InterruptedException {
+        write(source, out, Set.of());
+    }
+
+    /** @param omitted tables that are to be empty after the load, with their schema */
+    public static void write(PostgresSession source, DataOutputStream out, Set<String> omitted)
+            throws SQLException, IOException, InterruptedException {
         out.writeInt(baselineOf(source));
         out.writeUTF(source.text("""
                 select version from flyway_schema_history where version is not null and success
                 order by installed_rank desc"""));
-        List<CopiedTable> tables = CopiedTable.allOf(source);
+        List<CopiedTable> tables = CopiedTable.allOf(source).stream()
+                .filter(table -> !omitted.contains(table.name()))
+                .toList();
         out.writeInt(tables.size());
         for (CopiedTable table : tables) {
             out.writeUTF(table.name());
             out.writeUTF(table.columns());
-            CopyOut rows = source.copyOut("select " + table.columns() + " from " + table.name());
-            for (byte[] row = rows.readFromCopy(); row != null; row = rows.readFromCopy()) {
-                throwIfInterrupted();
-                out.writeInt(row.length);
-                out.write(row);
-            }
-            out.writeInt(0);
+            writeRows(source, "select " + table.columns() + " from " + table.name(), out);
         }
         List<Map.Entry<String, Long>> sequences = source.sequences();
         out.writeInt(sequences.size());
@@ -102,7 +107,7 @@ public final class DatabaseDump {
                     throw new CommandFailure("Anvil did not create the table " + table.name()
                             + ", or not with these columns: move it out of the schema public");
                 }
-                if (loadRows(in, table, target) > 0) {
+                if (loadRows(in, table.name() + " (" + table.columns() + ")", "", target) > 0) {
                     analyses.add("analyze " + table.name());
                 }
             }
@@ -160,14 +165,33 @@ public final class DatabaseDump {
         return Integer.parseInt(source.text("select checksum from flyway_schema_history where version = '1'"));
     }
 
-    private static long loadRows(DataInputStream in, CopiedTable table, PostgresSession target)
+    /** Writes each row of the query with its length, and then a zero. */
+    public static void writeRows(PostgresSession source, String query, DataOutputStream out)
             throws SQLException, IOException, InterruptedException {
-        CopyIn rows = target.copyIn(table.name() + " (" + table.columns() + ")");
+        CopyOut rows = source.copyOut(query);
+        for (byte[] row = rows.readFromCopy(); row != null; row = rows.readFromCopy()) {
+            throwIfInterrupted();
+            out.writeInt(row.length);
+            out.write(row);
+        }
+        out.writeInt(0);
+    }
+
+    /**
+     * Loads what {@link #writeRows} has written, and returns the number of rows.
+     *
+     * @param table with the list of its columns
+     * @param firstColumns is put before each row
+     */
+    public static long loadRows(DataInputStream in, String table, String firstColumns, PostgresSession target)
+            throws SQLException, IOException, InterruptedException {
+        CopyIn rows = target.copyIn(table);
+        byte[] beginning = firstColumns.getBytes(StandardCharsets.UTF_8);
         for (int length = in.readInt(); length > 0; length = in.readInt()) {
             throwIfInterrupted();
-            byte[] row = new byte[length];
-            in.readFully(row);
-            rows.writeToCopy(row, 0, length);
+            byte[] row = Arrays.copyOf(beginning, beginning.length + length);
+            in.readFully(row, beginning.length, length);
+            rows.writeToCopy(row, 0, row.length);
         }
         return rows.endCopy();
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 import org.postgresql.PGProperty;
@@ -75,7 +76,7 @@ public final class PostgresSession implements AutoCloseable {
         }
     }
 
-    public void update(String sql, Object... parameters) throws SQLException {
+    public void update(String sql, @Nullable Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             new ArgumentPreparedStatementSetter(parameters).setValues(statement);
             statement.executeUpdate();
@@ -120,7 +121,7 @@ public final class PostgresSession implements AutoCloseable {
     }
 
     /** Streams the result of the query into a table of the other session, and returns the number of rows. */
-    long copy(String query, PostgresSession target, String table) throws SQLException {
+    public long copy(String query, PostgresSession target, String table) throws SQLException {
         CopyIn in = target.copyIn(table);
         CopyOut out = copyOut(query);
         for (byte[] row = out.readFromCopy(); row != null; row = out.readFromCopy()) {

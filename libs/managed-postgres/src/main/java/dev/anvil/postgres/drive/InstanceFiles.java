@@ -29,8 +29,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record InstanceFiles(Map<String, String> contents) {
     private static final String PURPOSE = "anvil-instance-files";
+    private static final String SETTINGS = "settings.env";
     private static final List<String> COPIED =
-            List.of("settings.env", "postgres/port", "membership/host.key", "membership/intents", "membership/lost");
+            List.of(SETTINGS, "postgres/port", "membership/host.key", "membership/intents", "membership/lost");
     private static final String MEMBERS = "membership/members";
     private static final String SECRETS = "secrets.env";
 
@@ -90,6 +91,11 @@ public record InstanceFiles(Map<String, String> contents) {
 
     private static byte[] derive(String key) {
         return Hashes.hmacSha256(HexFormat.of().parseHex(key), PURPOSE);
+    }
+
+    /** Returns the text of {@code settings.env}, which is empty if there was none. */
+    public String settings() {
+        return contents.containsKey(SETTINGS) ? new String(content(SETTINGS), StandardCharsets.UTF_8) : "";
     }
 
     public String postgresPassword() {

@@ -224,7 +224,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                     folder.root().toString(),
                     "the databases were created by PostgreSQL " + version
                             + ", but this version of anvil includes PostgreSQL " + PostgresBinaries.MAJOR
-                            + ": with the version of anvil that created them, run `anvil backup create --to FOLDER`;"
+                            + ": with the version of anvil that created them, run `anvil backup create --catalogue-only"
+                            + " --to FOLDER`;"
                             + " then run `anvil backup restore` with this one (docs/operations/backup.md)");
         }
     }

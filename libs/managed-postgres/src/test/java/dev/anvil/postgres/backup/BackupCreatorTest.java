@@ -3,12 +3,14 @@ package dev.anvil.postgres.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.backup.BackupPlace;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -22,10 +24,10 @@ class BackupCreatorTest {
     void aFailedWriteLeavesNoFile(@TempDir Path folder) {
         BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));
 
-        assertThatThrownBy(() -> new BackupFolder(folder).write(name, 0, _ -> {
+        assertThatThrownBy(() -> BackupPlace.of(folder.toString(), Map.of()).write(name.file(), 0, _ -> {
                     throw new SQLException("the session was closed");
                 }))
-                .isInstanceOf(SQLException.class);
+                .hasRootCauseInstanceOf(SQLException.class);
 
         assertThat(folder).isEmptyDirectory();
     }
@@ -55,7 +57,19 @@ class BackupCreatorTest {
             BackupName name = BackupName.create(Instant.EPOCH.minusSeconds(age), new UUID(1, 1));
             List<BackupRows.Loss> losses = kinds.charAt(age) == 'i' ? List.of(BackupRows.Loss.PURGE) : List.of();
             rows.add(new BackupRows.Row(
-                    name, "/backups", true, kinds.charAt(age) != 'u', kinds.charAt(age) != 'e', losses, 0, 0, 0, 2));
+                    name,
+                    "/backups",
+                    true,
+                    kinds.charAt(age) != 'u',
+                    kinds.charAt(age) != 'e',
+                    losses,
+                    0,
+                    0,
+                    0,
+                    2,
+                    0,
+                    0,
+                    null));
             if (kinds.charAt(age) != 'm') {
                 files.add(name);
             }

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupEncryptionTest {
     private static final String OLD = "ab".repeat(32);
     private static final String NEW = "cd".repeat(32);
-    private static final BackupName NAME = BackupName.create(Instant.EPOCH, new UUID(1, 1));
+    private static final String NAME =
+            BackupName.create(Instant.EPOCH, new UUID(1, 1)).value();
     private static final int PIECE = BackupEncryption.PIECE_BYTES;
 
     private final BackupEncryption encryption = new BackupEncryption(Map.of(BackupEncryption.KEY, OLD));
@@ -46,7 +47,8 @@ class BackupEncryptionTest {
     @Test
     void refusesRepeatedPiecesAndAnotherName() throws Exception {
         byte[] file = encrypt(2 * PIECE);
-        assertRefused(BackupName.create(Instant.EPOCH.plusSeconds(1), new UUID(1, 1)), file);
+        assertRefused(
+                BackupName.create(Instant.EPOCH.plusSeconds(1), new UUID(1, 1)).value(), file);
 
         int storedPiece = file.length - encrypt(PIECE).length;
         int header = encrypt(0).length - (storedPiece - PIECE);
@@ -72,7 +74,7 @@ class BackupEncryptionTest {
                 .hasMessageContainingAll("format 999", "or a newer one");
     }
 
-    private void assertRefused(BackupName name, byte[] file) {
+    private void assertRefused(String name, byte[] file) {
         assertThatThrownBy(() -> decrypt(encryption, name, file)).isInstanceOf(CommandFailure.class);
     }
 
@@ -86,7 +88,7 @@ class BackupEncryptionTest {
         return file.toByteArray();
     }
 
-    private static byte[] decrypt(BackupEncryption encryption, BackupName name, byte[] file) throws IOException {
+    private static byte[] decrypt(BackupEncryption encryption, String name, byte[] file) throws IOException {
         return encryption.decrypt(name, new ByteArrayInputStream(file)).readAllBytes();
     }
 }

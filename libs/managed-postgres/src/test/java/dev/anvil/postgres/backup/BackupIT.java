@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.backup.BackupPlace;
+import dev.anvil.backup.BackupPlace.StoredFile;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.Schema;
@@ -27,7 +29,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ class BackupIT {
     private static final String KEY = "ab".repeat(32);
     private static final Map<String, String> VARIABLES = Map.of(BackupEncryption.KEY, KEY);
 
+    private static final Backups.Options CATALOGUE_ONLY = new Backups.Options(1, false);
     private static final String LOCATION = """
             {"host": "here", "folder": "/data", "freeBytes": 1, "wantedStandbys": 0}""";
 
@@ -107,18 +109,24 @@ class BackupIT {
     void backupIsTestedListedAndRestoredWithHaltedDeletions(@TempDir Path backups) throws Exception {
         execute(source.regional(), ADD_BLOB);
         execute(source.regional(), "insert into outbox (type, subject, due) values (2, E'\\\\.\\n\\tü', 'infinity')");
-        BackupPlace place = new BackupFolder(backups);
+        BackupPlace place = BackupPlace.of(backups.toString(), VARIABLES);
         BackupName foreign = BackupName.create(Instant.EPOCH, new UUID(0, 0));
         Files.createFile(backups.resolve(foreign.file()));
         BackupName name;
         try (BackupRows rows = BackupRows.open(source)) {
             BackupName killed = BackupName.create(Instant.EPOCH, rows.catalogue());
-            rows.begin(killed, place.address());
+            rows.begin(killed, place.address(), 0);
             rows.noteFailure("an earlier attempt has failed");
             Files.createFile(backups.resolve(killed.file() + ".partial"));
 
             BackupRows.Row row = BackupCreator.create(
-                    environment(VARIABLES), source, rows, () -> BackupPlace.of(place.address(), VARIABLES), 1, _ -> {});
+                            environment(VARIABLES),
+                            source,
+                            rows,
+                            () -> BackupPlace.of(place.address(), VARIABLES),
+                            CATALOGUE_ONLY,
+                            _ -> {})
+                    .row();
             name = row.name();
 
             assertThat(row.tested()).isTrue();
@@ -169,11 +177,11 @@ class BackupIT {
         String incomplete = "select are_all_backups_incomplete()";
         assertThat(text(databases.regional(), incomplete)).isEqualTo("t");
 
-        var _ = schedule.createIfDue(backups.toString(), Duration.ofDays(1), 7);
+        var _ = schedule.createIfDue(backups.toString(), Duration.ofDays(1), new Backups.Options(7, false));
         assertThat(text(databases.regional(), incomplete)).isEqualTo("f");
 
         execute(databases.regional(), "update backup set losses = '{SPACE}'");
-        var _ = schedule.createIfDue(backups.toString(), Duration.ofDays(1), 7);
+        var _ = schedule.createIfDue(backups.toString(), Duration.ofDays(1), new Backups.Options(7, false));
         assertThat(text(databases.regional(), incomplete)).isEqualTo("t");
     }
 
@@ -183,8 +191,8 @@ class BackupIT {
         List<String> steps = new ArrayList<>();
         try (BackupRows rows = BackupRows.open(source);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<?> backup = threads.submit(
-                    () -> BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, steps::add));
+            Future<?> backup = threads.submit(() -> BackupCreator.create(
+                    environment(VARIABLES), source, rows, () -> place, CATALOGUE_ONLY, steps::add));
             try {
                 await().atMost(Duration.ofMinutes(5)).until(place.answers()::hasQueuedThreads);
                 await().atMost(Duration.ofMinutes(2))
@@ -211,7 +219,13 @@ class BackupIT {
                 alter database postgres set search_path = public, pg_catalog""");
         try (BackupRows rows = BackupRows.open(source)) {
             BackupRows.Row row = BackupCreator.create(
-                    environment(VARIABLES), source, rows, () -> new BackupFolder(backups), 1, steps::add);
+                            environment(VARIABLES),
+                            source,
+                            rows,
+                            () -> BackupPlace.of(backups.toString(), VARIABLES),
+                            CATALOGUE_ONLY,
+                            steps::add)
+                    .row();
             rows.forget(row.name());
 
             assertThat(row.tested()).isTrue();
@@ -226,7 +240,7 @@ class BackupIT {
         BackupName name = BackupName.create(Instant.EPOCH, new UUID(2, 2));
         try (BackupRows rows = BackupRows.open(source);
                 PostgresSession snapshot = PostgresSession.open(source.regional())) {
-            rows.begin(name, "/backups");
+            rows.begin(name, "/backups", 0);
             snapshot.execute("begin");
             snapshot.update(
                     "update blob set damaged_shards = drives_in(placement) where blob_id = ?::uuid",
@@ -273,14 +287,14 @@ class BackupIT {
         try (BackupRows rows = BackupRows.open(source)) {
             BackupEnvironment otherKey = environment(Map.of(BackupEncryption.KEY, "cd".repeat(32)));
             assertThatThrownBy(() -> BackupCreator.create(
-                            otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
+                            otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), CATALOGUE_ONLY, _ -> {}))
                     .hasMessageContaining("is not the key of this catalogue");
             assertThatThrownBy(() -> BackupCreator.create(
                             environment(VARIABLES),
                             external(),
                             rows,
                             () -> BackupPlace.of(missing, VARIABLES),
-                            1,
+                            CATALOGUE_ONLY,
                             _ -> {}))
                     .hasMessageContaining("does not exist");
             assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
@@ -291,11 +305,11 @@ class BackupIT {
     @Test
     void placeThatHangsIsGivenUpAndHoldsNoSnapshot() throws Exception {
         HangingPlace hanging = new HangingPlace("/hangs", new Semaphore(0));
-        BackupPlace place = new WatchedPlace(hanging, Duration.ofMillis(200));
+        BackupPlace place = BackupPlace.watched(hanging, Duration.ofMillis(200));
         try (BackupRows rows = BackupRows.open(source)) {
             for (int attempt = 0; attempt < 2; attempt++) {
-                assertThatThrownBy(() ->
-                                BackupCreator.create(environment(VARIABLES), external(), rows, () -> place, 1, _ -> {}))
+                assertThatThrownBy(() -> BackupCreator.create(
+                                environment(VARIABLES), external(), rows, () -> place, CATALOGUE_ONLY, _ -> {}))
                         .hasMessageContaining("no progress");
             }
 
@@ -314,23 +328,30 @@ class BackupIT {
 
     private record HangingPlace(String address, Semaphore answers) implements BackupPlace {
         @Override
-        public Map<BackupName, Long> list() {
-            return Map.of();
+        public List<StoredFile> list(String inFolder) {
+            return List.of();
         }
 
         @Override
-        public void write(BackupName name, long estimatedBytes, Source content) {
+        public StoredFile write(String path, long estimatedBytes, Source content) {
+            return write(path, new byte[0], 0);
+        }
+
+        @Override
+        public StoredFile write(String path, byte[] content, int length) {
             answers.acquireUninterruptibly();
+            return new StoredFile(path, 0, "", Instant.EPOCH);
         }
 
         @Override
-        public InputStream read(BackupName name) {
-            return InputStream.nullInputStream();
+        public byte[] read(String path, String version, long offset, int length) {
+            return new byte[0];
         }
 
         @Override
-        public void delete(BackupName name) {
+        public boolean delete(String path) {
             answers.acquireUninterruptibly();
+            return true;
         }
     }
 
@@ -341,7 +362,13 @@ class BackupIT {
         List<String> steps = new ArrayList<>();
         try (BackupRows rows = BackupRows.open(source)) {
             BackupRows.Row row = BackupCreator.create(
-                    environment(VARIABLES), source, rows, () -> new BackupFolder(backups), 1, steps::add);
+                            environment(VARIABLES),
+                            source,
+                            rows,
+                            () -> BackupPlace.of(backups.toString(), VARIABLES),
+                            CATALOGUE_ONLY,
+                            steps::add)
+                    .row();
             rows.forget(row.name());
 
             assertThat(row.remarks()).contains("it could not be tested by a restore");
@@ -381,7 +408,7 @@ class BackupIT {
                 PostgresSession deletion = PostgresSession.open(source.regional())) {
             deletion.execute("begin; select change_references('{}', '{" + blob + "}', '0')");
             Future<String> referencesInSnapshot = threads.submit(() -> {
-                rows.begin(name, "/backups");
+                rows.begin(name, "/backups", 0);
                 return text(source.regional(), "select refs from blob where blob_id = '" + blob + "'");
             });
             Set<String> polls = new HashSet<>();
@@ -436,7 +463,7 @@ class BackupIT {
 
     private static List<BackupInfo.State> states(BackupPlace place, BackupRows rows) throws Exception {
         BackupInfo.Recorded recorded = new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst());
-        return BackupInfo.of(place.address(), place.list(), Optional.of(recorded)).stream()
+        return BackupInfo.of(place.address(), PlaceFiles.of(place), Optional.of(recorded)).stream()
                 .map(BackupInfo::state)
                 .toList();
     }
@@ -470,6 +497,16 @@ class BackupIT {
             implements BackupEnvironment {
         @Override
         public void requireNoLaterKey() {}
+
+        @Override
+        public DriveContents openDrives() {
+            throw new AssertionError("these backups have only the catalogue");
+        }
+
+        @Override
+        public void adoptSettings(String saved, Optional<String> region) {
+            throw new AssertionError("these backups start no new store");
+        }
 
         @Override
         public CatalogueTakeover checkTakeover(Consumer<String> progress) {

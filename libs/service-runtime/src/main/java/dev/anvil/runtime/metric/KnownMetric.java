@@ -97,9 +97,10 @@ public enum KnownMetric {
     CATALOGUE_CLOCK_DIFFERENCE_SECONDS(REDUNDANCY, GAUGE, """
             The largest difference between the clocks of the primary and of another
             [member](../operations/availability.md#three-nodes). It is accurate to a few seconds"""),
-    BACKUP_AGE_SECONDS(REDUNDANCY, GAUGE, "The age of the last [backup](../operations/backup.md)"),
+    BACKUP_AGE_SECONDS(REDUNDANCY, GAUGE, "The age of the newest complete [backup](../operations/backup.md)"),
     BACKUP_FAILING(REDUNDANCY, GAUGE, """
-            1 if the last attempt has failed, or the last backup is older than two intervals of the schedule"""),
+            1 if the last attempt has failed or found damage, or the last backup is older than two intervals of the
+            schedule"""),
     STORAGE_DRIVE_SHARDS(STORAGE, GAUGE, "Sealed shards", "drive"),
     STORAGE_DRIVE_LIVE_BYTES(STORAGE, GAUGE, "The size of all sealed shards", "drive"),
     STORAGE_DRIVE_USED_BYTES(STORAGE, GAUGE, "The size of all segments", "drive"),

@@ -97,13 +97,18 @@ public enum KnownSetting {
             The time between backups, at least `1m`. A metadata service creates none, but reports when those of your
             scheduler are overdue"""),
     ANVIL_BACKUP_KEEP(BACKUPS, "U", LOCAL, "`7`", "The number of backups that the schedule leaves in its place"),
-    ANVIL_BACKUP_ACCESS_KEY(BACKUPS, "U", LOCAL, "", """
-            The key for the bucket. It must be allowed to list, read, write and delete objects, and to list and
-            abort uploads"""),
-    ANVIL_BACKUP_SECRET_KEY(BACKUPS, "U", LOCAL_SECRET, "", "The secret of that key"),
-    ANVIL_BACKUP_REGION(BACKUPS, "U", LOCAL, "`us-east-1`", "The region of the bucket"),
-    ANVIL_BACKUP_CA(BACKUPS, "U", LOCAL, "", """
+    ANVIL_BACKUP_CATALOGUE_ONLY(BACKUPS, "U", LOCAL, "`false`", """
+            `true` leaves the [content of the objects](backup.md#backups-of-the-catalogue-alone) out"""),
+    ANVIL_BACKUP_ACCESS_KEY(BACKUPS, "M U", LOCAL, "", """
+            The key for the bucket, with [these permissions](backup.md#destination-and-schedule). Metadata services
+            only read with it"""),
+    ANVIL_BACKUP_SECRET_KEY(BACKUPS, "M U", LOCAL_SECRET, "", "The secret of that key"),
+    ANVIL_BACKUP_REGION(BACKUPS, "M U", LOCAL, "`us-east-1`", "The region of the bucket"),
+    ANVIL_BACKUP_CA(BACKUPS, "M U", LOCAL, "", """
             A PEM file with further authorities for the certificate of the other store"""),
+    ANVIL_BACKUP_AS_OF(BACKUPS, "U", VARIABLE, "", """
+            A time such as `2027-01-31T18:00:00Z`. A restore then ignores all later writes to a bucket with
+            [object lock](backup.md#object-lock)"""),
 
     REGION(ADDRESSES, "G M B W U", LOCAL, "required; U: `us-east-1`", """
             The name of the region. With `us-east-1` and no further region, [clients may name any

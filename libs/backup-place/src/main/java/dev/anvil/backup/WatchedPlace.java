@@ -1,20 +1,24 @@
-package dev.anvil.postgres.backup;
+package dev.anvil.backup;
 
+import dev.anvil.backup.BackupPlace.StoredFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
-import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import software.amazon.awssdk.core.exception.SdkException;
 
 /**
  * Gives up the calls of a place that make no progress, so that the caller can end its snapshots and record the failure.
@@ -35,49 +39,64 @@ record WatchedPlace(BackupPlace place, Duration maxStall) implements BackupPlace
     }
 
     @Override
-    public Map<BackupName, Long> list() throws IOException {
-        return call(place::list);
+    public List<StoredFile> list(String folder) throws IOException {
+        return call(() -> place.list(folder));
     }
 
     @Override
-    public void write(BackupName name, long estimatedBytes, Source source) throws IOException, InterruptedException {
+    public StoredFile write(String path, long estimatedBytes, Source source) throws IOException, InterruptedException {
         AtomicLong lastProgress = new AtomicLong(System.nanoTime());
-        call(lastProgress, () -> {
-            place.write(name, estimatedBytes, file -> {
-                AtomicLong written = new AtomicLong();
-                PieceOutputStream out = new PieceOutputStream(PIECE_BYTES, (bytes, length) -> {
-                    file.write(bytes, 0, length);
-                    written.addAndGet(length);
-                    lastProgress.set(System.nanoTime());
-                });
-                source.writeTo(out);
-                out.finish();
-                lastProgress.addAndGet(TimeUnit.SECONDS.toNanos(written.get() / MIN_SYNC_BYTES_PER_SECOND));
-            });
-            return name;
-        });
+        return call(
+                lastProgress,
+                () -> place.write(path, estimatedBytes, file -> {
+                    AtomicLong written = new AtomicLong();
+                    PieceOutputStream out = new PieceOutputStream(PIECE_BYTES, (bytes, length) -> {
+                        file.write(bytes, 0, length);
+                        written.addAndGet(length);
+                        lastProgress.set(System.nanoTime());
+                    });
+                    source.writeTo(out);
+                    out.finish();
+                    lastProgress.addAndGet(TimeUnit.SECONDS.toNanos(written.get() / MIN_SYNC_BYTES_PER_SECOND));
+                }));
     }
 
     @Override
-    public InputStream read(BackupName name) throws IOException {
-        InputStream file = call(() -> place.read(name));
-        return new FilterInputStream(new PieceInputStream(_ -> call(() -> file.readNBytes(PIECE_BYTES)))) {
-            @Override
-            public void close() throws IOException {
-                call(() -> {
-                    file.close();
-                    return name;
-                });
-            }
-        };
+    public StoredFile write(String path, byte[] content, int length) throws IOException {
+        return call(() -> place.write(path, content, length));
     }
 
     @Override
-    public void delete(BackupName name) throws IOException {
+    public byte[] read(String path, String version, long offset, int length) throws IOException {
+        return call(() -> place.read(path, version, offset, length));
+    }
+
+    @Override
+    public boolean delete(String path) throws IOException {
+        return call(() -> place.delete(path));
+    }
+
+    @Override
+    public OptionalLong freeBytes() throws IOException {
+        return call(place::freeBytes);
+    }
+
+    @Override
+    public Optional<Duration> lockPeriod() throws IOException {
+        return call(place::lockPeriod);
+    }
+
+    @Override
+    public void extendLock(String path, String version, Instant until) throws IOException {
         call(() -> {
-            place.delete(name);
-            return name;
+            place.extendLock(path, version, until);
+            return path;
         });
+    }
+
+    @Override
+    public boolean isInOwnStore(String path, Callable<Boolean> findsUpload) throws IOException {
+        return call(() -> place.isInOwnStore(path, findsUpload));
     }
 
     private <T> T call(Callable<T> work) throws IOException {
@@ -109,6 +128,8 @@ record WatchedPlace(BackupPlace place, Duration maxStall) implements BackupPlace
         } catch (ExecutionException e) {
             switch (Objects.requireNonNull(e.getCause())) {
                 case IOException failure -> throw failure;
+                case SdkException failure ->
+                    throw new IOException(address() + ": " + FailureMessage.of(failure), failure);
                 case RuntimeException failure -> throw failure;
                 case Throwable failure -> throw new IOException(FailureMessage.of(failure), failure);
             }

@@ -1,4 +1,4 @@
-package dev.anvil.postgres.backup;
+package dev.anvil.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -59,7 +59,7 @@ class BackupBucketTest {
         server.start();
         try (BackupPlace place =
                 BackupPlace.of("http://127.0.0.1:" + server.getAddress().getPort() + "/b", KEYS)) {
-            assertThatThrownBy(place::list).hasStackTraceContaining(message);
+            assertThatThrownBy(() -> place.list("")).hasStackTraceContaining(message);
         } finally {
             server.stop(0);
         }

@@ -1,13 +1,13 @@
-package dev.anvil.postgres.backup;
+package dev.anvil.backup;
 
 import dev.anvil.model.io.BulkInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 
 /** Joins numbered pieces, up to the first empty one. */
-final class PieceInputStream extends BulkInputStream {
+public final class PieceInputStream extends BulkInputStream {
     @FunctionalInterface
-    interface Pieces {
+    public interface Pieces {
         byte[] get(long index) throws IOException;
     }
 
@@ -16,7 +16,7 @@ final class PieceInputStream extends BulkInputStream {
     private long next;
     private boolean ended;
 
-    PieceInputStream(Pieces pieces) {
+    public PieceInputStream(Pieces pieces) {
         this.pieces = pieces;
     }
 

@@ -1,7 +1,8 @@
-package dev.anvil.postgres.backup;
+package dev.anvil.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.testkit.Instance;
@@ -10,16 +11,14 @@ import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.UUID;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** This test of the library managed-postgres is in this module, because it needs a running store. */
+/** This test of the library backup-place is in this module, because it needs a running store. */
 @NullMarked
 @RunsIn(Level.CI)
 @ExtendWith(SharedInstance.class)
@@ -28,8 +27,8 @@ class BackupBucketIT {
 
     @Test
     void storesFilesOfSeveralPartsAndDeletesInterruptedOnes(Instance store) throws Exception {
-        BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));
-        BackupName interrupted = BackupName.create(Instant.EPOCH.plusSeconds(1), new UUID(1, 1));
+        String name = "whole";
+        String interrupted = "interrupted";
         byte[] content = "123456789".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII);
         Map<String, String> keys = Map.of(
                 "ANVIL_BACKUP_ACCESS_KEY",
@@ -41,7 +40,7 @@ class BackupBucketIT {
                 BackupPlace place = BackupPlace.of(address, keys)) {
             s3.createBucket(request -> request.bucket(BUCKET));
 
-            place.write(name, 0, out -> out.write(content));
+            BackupPlace.StoredFile file = place.write(name, 0, out -> out.write(content));
             assertThatThrownBy(() -> place.write(interrupted, 0, out -> {
                         out.write(1);
                         out.close();
@@ -49,12 +48,14 @@ class BackupBucketIT {
                     }))
                     .hasMessage("lost");
 
-            assertThat(place.list()).isEqualTo(Map.of(name, (long) content.length));
-            assertThat(Arrays.mismatch(place.read(name).readAllBytes(), content))
+            assertThat(place.list(""))
+                    .extracting(BackupPlace.StoredFile::path, BackupPlace.StoredFile::bytes)
+                    .containsExactly(tuple(name, (long) content.length));
+            assertThat(Arrays.mismatch(place.read(file).readAllBytes(), content))
                     .isNegative();
             place.delete(name);
             place.delete(interrupted);
-            assertThat(place.list()).isEmpty();
+            assertThat(place.list("")).isEmpty();
             assertThat(s3.listMultipartUploads(request -> request.bucket(BUCKET))
                             .uploads())
                     .isEmpty();

@@ -1,13 +1,13 @@
-package dev.anvil.postgres.backup;
+package dev.anvil.backup;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /** Cuts its bytes into pieces of one size. Only {@link #finish} passes a shorter one on, and none is empty. */
-final class PieceOutputStream extends OutputStream {
+public final class PieceOutputStream extends OutputStream {
     @FunctionalInterface
-    interface Receiver {
+    public interface Receiver {
         /** The array is used again for the next piece. */
         void accept(byte[] bytes, int length) throws IOException;
     }
@@ -16,7 +16,7 @@ final class PieceOutputStream extends OutputStream {
     private final byte[] array;
     private final Receiver receiver;
 
-    PieceOutputStream(int pieceBytes, Receiver receiver) {
+    public PieceOutputStream(int pieceBytes, Receiver receiver) {
         this.array = new byte[pieceBytes];
         this.piece = ByteBuffer.wrap(array);
         this.receiver = receiver;
@@ -40,7 +40,7 @@ final class PieceOutputStream extends OutputStream {
         }
     }
 
-    void finish() throws IOException {
+    public void finish() throws IOException {
         int length = piece.position();
         piece.clear();
         if (length > 0) {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.backup;
+
+import org.jspecify.annotations.NullMarked;
