@@ -199,10 +199,12 @@ create or replace function extent_bytes() returns integer immutable parallel saf
 create or replace function extents_in(p_length bigint) returns integer immutable parallel safe
 return (p_length + extent_bytes() - 1) / extent_bytes();
 
--- Whether places have all of a blob, so that it can be read and repaired without its shards.
-create or replace function is_in_backup(p_blob uuid, p_length bigint) returns boolean language sql stable as $$
-    select count(distinct number) = extents_in(p_length) and (p_length > 0 or exists (select from backup_place))
-    from packed_extent where blob_id = p_blob and not damaged
+-- Those of the blobs of which places have everything, so that they can be read and repaired without their shards.
+create or replace function blobs_in_backup(p_blobs uuid[], p_lengths bigint[]) returns setof uuid
+language sql stable set jit = off as $$
+    select id from unnest(p_blobs, p_lengths) as lost (id, bytes)
+    where (select min(place_id) from backup_place) is not null
+        and extents_in(bytes) = (select count(distinct number) from packed_extent where blob_id = id and not damaged)
 $$;
 
 create or replace function is_needed_by(e packed_extent, p_generation bigint) returns boolean immutable parallel safe

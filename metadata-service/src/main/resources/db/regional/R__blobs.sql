@@ -199,14 +199,16 @@ begin
     perform record_stray_shards(p_new.blob_id, p_new.strays);
     foreach lost_slot in array p_lost loop
         lost := substr(known.placement, lost_slot * 32 + 1, 32);
-        continue when position(lost in merged) > 0;
+        continue when lost = nothing or position(lost in merged) > 0;
         delete from stray_shard
         where shard_id = encode(substr(lost, 17, 16), 'hex')::uuid
             and drive_id = encode(substr(lost, 1, 16), 'hex')::uuid;
         perform note_repaired_shard(p_new.blob_id, lost);
         known.placement := overlay(known.placement placing nothing from lost_slot * 32 + 1);
     end loop;
-    perform retire_shards(known, merged, p_retired, p_needs_space, p_reclaim_delay);
+    if btrim(known.placement, nothing) <> '' then
+        perform retire_shards(known, merged, p_retired, p_needs_space, p_reclaim_delay);
+    end if;
     return 'OK';
 end $$;
 

@@ -134,7 +134,7 @@ final class BlobTally {
         if (lostBlobs.isEmpty()) {
             return;
         }
-        Set<UUID> inBackup = jdbc.sql("select id from unnest(?, ?) as lost (id, length) where is_in_backup(id, length)")
+        Set<UUID> inBackup = jdbc.sql("select blobs_in_backup(?, ?)")
                 .param(lostBlobs.keySet().toArray(UUID[]::new))
                 .param(lostBlobs.values().stream()
                         .mapToLong(RepairWindow.Candidate::length)

@@ -199,6 +199,9 @@ record BackupRestorer(
         DataFolder folder = environment.folder();
         Set<UUID> catalogues = new HashSet<>();
         for (Path drive : namedDrives.isEmpty() ? folder.existingDrives() : namedDrives) {
+            if (isNewStore && Files.notExists(drive)) {
+                continue;
+            }
             try {
                 environment
                         .drives()

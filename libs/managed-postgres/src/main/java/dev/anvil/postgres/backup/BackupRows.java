@@ -110,7 +110,7 @@ final class BackupRows implements AutoCloseable {
 
     /** One process at a time creates or deletes backups. The lock ends with the session. */
     boolean tryLock() throws SQLException {
-        if (session.isTrue("to_regproc('is_in_backup') is null")) {
+        if (session.isTrue("to_regproc('blobs_in_backup') is null")) {
             throw new CommandFailure(
                     "the database has no catalogue of this version of Anvil: start this version first");
         }

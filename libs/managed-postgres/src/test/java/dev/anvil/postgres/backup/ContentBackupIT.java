@@ -364,7 +364,9 @@ class ContentBackupIT {
         Store restored = restored(backup);
         try (PostgresSession session = PostgresSession.open(restored.urls.regional());
                 BackupPlace files = BackupPlace.of(place.toString(), Map.of())) {
-            assertThat(session.number("select count(*) from blob where not is_in_backup(blob_id, length)"))
+            assertThat(
+                            session.number(
+                                    "select count(*) from blob where not exists (select from blobs_in_backup(array[blob_id], array[length]))"))
                     .isZero();
             List<PackReader.Wanted> extents = session.rows(
                     "select e.*, key from packed_extent e join pack using (pack_id) join blob using (blob_id)",
