@@ -11,6 +11,7 @@ import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +38,7 @@ class BackupBucketIT {
                 store.keys().secret());
         String address = BackupSettings.parsePlace("--to", store.s3Endpoint() + "/" + BUCKET + "/site/one/");
         try (S3Client s3 = store.client();
-                BackupPlace place = BackupPlace.of(address, keys)) {
+                BackupPlace place = BackupPlace.of(address, keys, InstantSource.system())) {
             s3.createBucket(request -> request.bucket(BUCKET));
 
             BackupPlace.StoredFile file = place.write(name, 0, out -> out.write(content));

@@ -109,8 +109,14 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
     private static String text(CatalogueVerificationResult verification, Map<String, String> names) {
         StringBuilder text = new StringBuilder();
         CatalogueVerificationResult.BlobCounts blobs = verification.blobs();
-        text.append("%d blobs: %d fine, %d reduced, %d uncertain, %d lost%n"
-                .formatted(blobs.total(), blobs.fine(), blobs.reduced(), blobs.uncertain(), blobs.lost()));
+        text.append("%d blobs: %d fine, %d reduced, %d uncertain, %d lost%s%n"
+                .formatted(
+                        blobs.total(),
+                        blobs.fine(),
+                        blobs.reduced(),
+                        blobs.uncertain(),
+                        blobs.lost(),
+                        blobs.inBackup() == 0 ? "" : ", " + blobs.inBackup() + " only in a backup"));
         if (!blobs.damaged().isEmpty()) {
             Table table = new Table("OBJECT", "VERSION", "STATE", "NEEDS", "HAS", "UNKNOWN", "MISSING", "BLOB");
             for (CatalogueVerificationResult.Damaged blob : blobs.damaged()) {

@@ -3,6 +3,7 @@ package dev.anvil.gateway.admin;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
+import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.DamagedBlob;
 import dev.anvil.admin.v1.MissingShard;
 import dev.anvil.admin.v1.SilentDrive;
@@ -84,7 +85,24 @@ final class Verification implements AutoCloseable {
 
     /** Reads the next units of the blobs in the catalogue. */
     VerifyBlobsResponse verifyContents(VerifyBlobsRequest request) {
-        return new ContentVerification(catalogue, drives).verify(request, pageOf(request), clock.instant());
+        return withBackups(
+                new ContentVerification(catalogue, drives).verify(request, pageOf(request), clock.instant()));
+    }
+
+    /** An operator must not delete an object as lost that a repair is about to fetch from a backup. */
+    private VerifyBlobsResponse withBackups(VerifyBlobsResponse page) {
+        LookUpBlobsRequest.Builder request = LookUpBlobsRequest.newBuilder().setWithBackups(true);
+        page.getDamagedList().stream()
+                .filter(blob -> blob.getPresent() < blob.getData())
+                .forEach(blob -> request.addBlobIds(blob.getBlobId()));
+        if (request.getBlobIdsCount() == 0) {
+            return page;
+        }
+        Set<ByteString> inBackup = Set.copyOf(
+                callOnce(() -> catalogue.lookUpBlobs(request.build())).getInBackupList());
+        VerifyBlobsResponse.Builder marked = page.toBuilder();
+        marked.getDamagedBuilderList().forEach(blob -> blob.setInBackup(inBackup.contains(blob.getBlobId())));
+        return marked.build();
     }
 
     private ListPlacementsResponse pageOf(VerifyBlobsRequest request) {
@@ -116,7 +134,7 @@ final class Verification implements AutoCloseable {
             response.setNext(IdBytesConverter.of(blob.blob()));
             damageOf(blob, comparison, damaged).ifPresent(response::addDamaged);
         }
-        return response.build();
+        return withBackups(response.build());
     }
 
     static SilentDrive silent(DriveId drive, ShardException failure) {

@@ -15,11 +15,11 @@ import java.security.MessageDigest;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,15 +49,14 @@ import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
 import software.amazon.awssdk.services.s3.model.ObjectLockRule;
-import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Backups in a bucket of another S3 store. Each request transfers one piece from memory, so it can be repeated.
  *
- * <p>In a bucket with versioning, a file is its newest version. Delete markers are ignored: Anvil deletes versions and
- * creates no markers, whereas a thief of its key can do little else under object lock. Such a thief can also add
- * versions, which {@code ANVIL_BACKUP_AS_OF} hides.
+ * <p>Under object lock, a thief of the key can only add delete markers and versions. Markers are ignored, because Anvil
+ * deletes versions and creates none. Callers skip the versions that fail their verification, and {@code
+ * ANVIL_BACKUP_AS_OF} hides those of a thief who has the encryption key too.
  */
 final class BackupBucket implements BackupPlace {
     private static final String CA = "ANVIL_BACKUP_CA";
@@ -68,6 +67,7 @@ final class BackupBucket implements BackupPlace {
     private static final int PLANNED_PARTS = 8_000;
 
     private static final int MAX_PAGES = 250;
+    private static final int MORE_PAGES_AFTER_AN_ATTACK = 1_000;
     private static final int MAX_FILES = 250_000;
 
     /** The answers of stores that lack a feature, and of those whose key may not ask for it. */
@@ -83,12 +83,14 @@ final class BackupBucket implements BackupPlace {
     private final String address;
     private final String bucket;
     private final String prefix;
+    private final InstantSource clock;
     private final Instant asOf;
     private final S3Client s3;
     private final Supplier<Boolean> hasVersions = SingletonSupplier.of(this::readHasVersions);
     private final Supplier<Optional<DefaultRetention>> retention = SingletonSupplier.of(this::readRetention);
 
-    BackupBucket(String address, Map<String, String> variables) {
+    BackupBucket(String address, Map<String, String> variables, InstantSource clock) {
+        this.clock = clock;
         URI url = URI.create(address);
         String[] path = (url.getPath() + "/").split("/", 3);
         TrustedAuthorities authorities = new TrustedAuthorities(CA, variables.getOrDefault(CA, ""));
@@ -161,13 +163,7 @@ final class BackupBucket implements BackupPlace {
     @Override
     public List<StoredFile> list(String folder) {
         if (hasVersions.get()) {
-            Map<String, StoredFile> newest = new HashMap<>();
-            for (StoredFile version : versions(folder)) {
-                if (!version.modified().isAfter(asOf)) {
-                    newest.putIfAbsent(version.path(), version);
-                }
-            }
-            return List.copyOf(newest.values());
+            return versions(folder);
         }
         if (!asOf.equals(Instant.MAX)) {
             throw new InvalidSettingException(AS_OF, "set", "remove it, because " + address + " shows no versions");
@@ -189,10 +185,12 @@ final class BackupBucket implements BackupPlace {
         int pages = 0;
         for (ListObjectVersionsResponse page : s3.listObjectVersionsPaginator(
                 request -> request.bucket(bucket).prefix(prefix + beginning).delimiter("/"))) {
-            requireBounded(++pages, files.size());
-            for (ObjectVersion one : page.versions()) {
-                files.add(listed(one.key(), one.size(), one.versionId(), one.lastModified()));
-            }
+            // The versions that a thief has added must not keep a restore from finding the earlier ones.
+            requireBounded(++pages / (asOf.equals(Instant.MAX) ? 1 : MORE_PAGES_AFTER_AN_ATTACK), files.size());
+            page.versions().stream()
+                    .map(one -> listed(one.key(), one.size(), one.versionId(), one.lastModified()))
+                    .filter(version -> !version.modified().isAfter(asOf))
+                    .forEach(files::add);
         }
         return files;
     }
@@ -228,7 +226,7 @@ final class BackupBucket implements BackupPlace {
         String version = s3.completeMultipartUpload(request ->
                         request.bucket(bucket).key(key).uploadId(upload).multipartUpload(whole -> whole.parts(parts)))
                 .versionId();
-        return new StoredFile(path, written.get(), Objects.requireNonNullElse(version, ""), Instant.now());
+        return new StoredFile(path, written.get(), Objects.requireNonNullElse(version, ""), clock.instant());
     }
 
     private String writableKey(String path) {
@@ -261,7 +259,7 @@ final class BackupBucket implements BackupPlace {
                         request -> request.bucket(bucket).key(writableKey(path)).contentMD5(md5(content, length)),
                         body(content, length))
                 .versionId();
-        return new StoredFile(path, length, Objects.requireNonNullElse(version, ""), Instant.now());
+        return new StoredFile(path, length, Objects.requireNonNullElse(version, ""), clock.instant());
     }
 
     /** With a digest, the store refuses an upload that was changed on its way. Object lock requires one. */
@@ -332,7 +330,7 @@ final class BackupBucket implements BackupPlace {
         HeadObjectResponse head =
                 s3.headObject(request -> request.bucket(bucket).key(key).versionId(version));
         Instant until = head.objectLockRetainUntilDate();
-        return (until != null && until.plus(CLOCK_TOLERANCE).isAfter(Instant.now()))
+        return (until != null && until.plus(CLOCK_TOLERANCE).isAfter(clock.instant()))
                 || head.objectLockLegalHoldStatus() == ObjectLockLegalHoldStatus.ON;
     }
 

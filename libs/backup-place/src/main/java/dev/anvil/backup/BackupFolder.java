@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -40,7 +42,7 @@ record BackupFolder(Path root) implements BackupPlace {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
             for (Path file : files) {
-                if (Files.isRegularFile(file)) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                     found.add(describe(folder + file.getFileName()));
                 }
             }
@@ -111,6 +113,10 @@ record BackupFolder(Path root) implements BackupPlace {
 
     @Override
     public byte[] read(String path, String version, long offset, int length) throws IOException {
+        if (!Files.isRegularFile(resolve(path), LinkOption.NOFOLLOW_LINKS)) {
+            // To open a named pipe would block the thread.
+            throw new NoSuchFileException(resolve(path).toString());
+        }
         try (FileChannel file = FileChannel.open(resolve(path), StandardOpenOption.READ)) {
             ByteBuffer bytes = ByteBuffer.allocate(length);
             while (bytes.position() < length) {
@@ -143,6 +149,13 @@ record BackupFolder(Path root) implements BackupPlace {
     private Path resolve(String path) {
         if (!Files.isDirectory(root)) {
             throw new CommandFailure("the folder " + root + " does not exist: create it, or mount its disk");
+        }
+        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+            Path folder = root.resolve(path.substring(0, slash));
+            // The owner of the place could otherwise make Anvil write and delete elsewhere.
+            if (Files.isSymbolicLink(folder)) {
+                throw new CommandFailure(folder + " is a symbolic link, which Anvil does not follow: remove it");
+            }
         }
         return root.resolve(path);
     }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,14 +31,16 @@ public interface BackupPlace extends AutoCloseable {
     }
 
     /** Opens a place by its absolute path, or by the URL of its bucket without a final slash. */
-    static BackupPlace of(String address, Map<String, String> variables) {
-        return of(address, variables, MAX_STALL);
+    static BackupPlace of(String address, Map<String, String> variables, InstantSource clock) {
+        return of(address, variables, clock, MAX_STALL);
     }
 
     /** @param maxStall a call fails if it makes no progress for this long */
-    static BackupPlace of(String address, Map<String, String> variables, Duration maxStall) {
+    static BackupPlace of(String address, Map<String, String> variables, InstantSource clock, Duration maxStall) {
         return watched(
-                address.startsWith("/") ? new BackupFolder(Path.of(address)) : new BackupBucket(address, variables),
+                address.startsWith("/")
+                        ? new BackupFolder(Path.of(address))
+                        : new BackupBucket(address, variables, clock),
                 maxStall);
     }
 
@@ -48,7 +51,8 @@ public interface BackupPlace extends AutoCloseable {
     String address();
 
     /**
-     * Returns the files that are directly in a folder.
+     * Returns the files that are directly in a folder. With versioning, it returns all versions of each,
+     * the newest first.
      *
      * @param folder empty for the place itself, and otherwise with a final slash
      */

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -57,8 +58,8 @@ class BackupBucketTest {
     private static void assertListingFails(String message, HttpHandler store) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", store);
         server.start();
-        try (BackupPlace place =
-                BackupPlace.of("http://127.0.0.1:" + server.getAddress().getPort() + "/b", KEYS)) {
+        try (BackupPlace place = BackupPlace.of(
+                "http://127.0.0.1:" + server.getAddress().getPort() + "/b", KEYS, InstantSource.system())) {
             assertThatThrownBy(() -> place.list("")).hasStackTraceContaining(message);
         } finally {
             server.stop(0);

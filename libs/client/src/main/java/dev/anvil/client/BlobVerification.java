@@ -23,10 +23,11 @@ public final class BlobVerification {
     enum State {
         LOST,
         UNCERTAIN,
+        IN_BACKUP,
         REDUCED
     }
 
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
     private final boolean contents;
     private final int limit;
@@ -111,6 +112,9 @@ public final class BlobVerification {
     State stateOf(DamagedBlob blob) {
         if (blob.getPresent() >= blob.getData()) {
             return State.REDUCED;
+        }
+        if (blob.getInBackup()) {
+            return State.IN_BACKUP;
         }
         long unread = contents
                 ? 0

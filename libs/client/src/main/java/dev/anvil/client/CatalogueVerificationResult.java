@@ -24,18 +24,20 @@ public record CatalogueVerificationResult(
     /**
      * @param fine all shards are in place
      * @param reduced readable, but with missing shards
+     * @param inBackup with too few shards, but read and repaired from a backup
      * @param uncertain readable only if unreachable drives return, or if its damaged shards, which were not read,
      *     have enough intact units in each stripe
      * @param lost not readable
      */
-    public record BlobCounts(long total, long fine, long reduced, long uncertain, long lost, List<Damaged> damaged) {
+    public record BlobCounts(
+            long total, long fine, long reduced, long inBackup, long uncertain, long lost, List<Damaged> damaged) {
         public BlobCounts {
             damaged = List.copyOf(damaged);
         }
     }
 
     /**
-     * @param state reduced, uncertain or lost
+     * @param state reduced, in backup, uncertain or lost
      * @param objects the objects that reference the blob; copies share one. Empty if they have been deleted meanwhile
      */
     public record Damaged(

@@ -67,6 +67,7 @@ public final class CatalogueVerifier {
                 }
             }
         }
+        long inBackup = blobs.count(BlobVerification.State.IN_BACKUP);
         // Drives also count shards that a repair has replaced. If the contents were read, the blobs tell the truth.
         long corrupt = blobs.readsContents()
                 ? 0
@@ -77,11 +78,19 @@ public final class CatalogueVerifier {
                 .mapToLong(drive -> drive.orphaned() - drive.recent())
                 .sum();
         return new CatalogueVerificationResult(
-                reduced + uncertain + lost + corrupt + orphaned == 0 && silent.isEmpty() && !catalogueWentBack,
+                reduced + inBackup + uncertain + lost + corrupt + orphaned == 0
+                        && silent.isEmpty()
+                        && !catalogueWentBack,
                 blobs.readsContents(),
                 catalogueWentBack,
                 new CatalogueVerificationResult.BlobCounts(
-                        blobs.blobs(), blobs.blobs() - reduced - uncertain - lost, reduced, uncertain, lost, damaged),
+                        blobs.blobs(),
+                        blobs.blobs() - reduced - inBackup - uncertain - lost,
+                        reduced,
+                        inBackup,
+                        uncertain,
+                        lost,
+                        damaged),
                 drives,
                 silent.entrySet().stream()
                         .map(drive -> new CatalogueVerificationResult.Silent(drive.getKey(), drive.getValue()))
@@ -94,7 +103,7 @@ public final class CatalogueVerifier {
         return blobs.damaged().stream()
                 .map(blob -> new CatalogueVerificationResult.Damaged(
                         id(blob.getBlobId()),
-                        blobs.stateOf(blob).name().toLowerCase(Locale.ROOT),
+                        blobs.stateOf(blob).name().toLowerCase(Locale.ROOT).replace('_', ' '),
                         blob.getData(),
                         blob.getPresent(),
                         blob.getUnknown(),

@@ -13,6 +13,8 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.log.LogRateLimiter;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,25 +40,33 @@ public final class BackupContentReader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupContentReader.class);
 
     private static final int MAX_RANGES = 1_000;
+    private static final int ATTEMPTS = 2;
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private static final Duration MAX_STALL = Duration.ofSeconds(40);
 
     /** A call also has a thread and a connection, so it counts as at least this many bytes. */
     private static final int MIN_CALL_BYTES = 256 << 10;
 
-    /** The bytes are in memory twice, so the calls use a sixteenth of the heap, up to this limit. */
+    /** The bytes are in memory twice. In one process, the permit of the request that reads them has room for that. */
+    private static final int HEAP_PERCENT = 6;
+
     private static final int MAX_CONCURRENT_BYTES = 8 * BackedUpBlobs.MAX_BYTES;
 
     private final RegionalDatabase database;
     private final BackupAccessSettings settings;
+    private final InstantSource clock;
     private final LogRateLimiter logged;
     private final Map<String, BackupPlace> places = new ConcurrentHashMap<>();
-    private final Semaphore memory = new Semaphore(
-            Math.clamp(Runtime.getRuntime().maxMemory() / 32, BackedUpBlobs.MAX_BYTES, MAX_CONCURRENT_BYTES), true);
+    private final Semaphore memory;
 
     private record Copy(BlobRange range, String address, UUID catalogue, boolean damaged, PackReader.Wanted location) {}
 
-    BackupContentReader(RegionalDatabase database, BackupAccessSettings settings, InstantSource clock) {
+    BackupContentReader(
+            RegionalDatabase database, BackupAccessSettings settings, MemoryBudget budget, InstantSource clock) {
+        this.memory = new Semaphore(
+                Math.clamp(budget.share(MemoryArea.HEAP, HEAP_PERCENT), BackedUpBlobs.MAX_BYTES, MAX_CONCURRENT_BYTES),
+                true);
+        this.clock = clock;
         this.logged = new LogRateLimiter(clock);
         this.database = database;
         this.settings = settings;
@@ -125,15 +135,31 @@ public final class BackupContentReader implements AutoCloseable {
                 copies.stream().map(Copy::address).sorted().distinct().toList()) {
             Map<PackReader.Wanted, Copy> open = copies.stream()
                     .filter(copy -> copy.address().equals(address) && !found.containsKey(copy.range()))
-                    .collect(Collectors.toMap(Copy::location, copy -> copy));
+                    .collect(Collectors.toMap(Copy::location, copy -> copy, (one, _) -> one, HashMap::new));
             try {
-                BackupPlace place =
-                        places.computeIfAbsent(address, _ -> BackupPlace.of(address, settings.variables(), MAX_STALL));
-                new PackReader(place, copies.getFirst().catalogue()).read(open.keySet(), (location, content) -> {
-                    Copy copy = Objects.requireNonNull(open.get(location));
-                    content.ifPresent(bytes -> found.put(copy.range(), bytes));
-                    noteState(copy, content.isEmpty());
-                });
+                BackupPlace place = places.computeIfAbsent(
+                        address, _ -> BackupPlace.of(address, settings.variables(), clock, MAX_STALL));
+                PackReader reader = new PackReader(place, copies.getFirst().catalogue());
+                List<PackReader.Wanted> unverified = List.copyOf(open.keySet());
+                // The bytes may have been changed on their way.
+                for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+                    reader.read(unverified, (location, content) -> {
+                        Copy copy = Objects.requireNonNull(open.get(location));
+                        content.ifPresent(bytes -> {
+                            found.put(copy.range(), bytes);
+                            noteState(copy, false);
+                            open.remove(location);
+                        });
+                    });
+                    unverified = List.copyOf(open.keySet());
+                }
+                for (Copy copy : open.values()) {
+                    noteState(copy, true);
+                    if (!copy.damaged()) {
+                        // A client is told that its object is lost only if a later call fails too.
+                        failures.put(copy.range(), "a pack in " + address + " is damaged");
+                    }
+                }
             } catch (IOException | CommandFailure | InvalidSettingException e) {
                 open.values().forEach(copy -> failures.put(copy.range(), FailureMessage.of(e)));
             }

@@ -75,6 +75,14 @@ public final class BlobPlacementStore {
         return found;
     }
 
+    /** Returns those of the blobs of which a backup has an intact copy. */
+    public List<BlobId> inBackup(List<BlobId> blobs) {
+        return database.list(
+                (row, _) -> new BlobId(row.getObject(1, UUID.class)),
+                "select blobs_in_backup(array_agg(blob_id), array_agg(length)) from blob where blob_id = any (?)",
+                (Object) blobs.stream().map(BlobId::value).toArray(UUID[]::new));
+    }
+
     private static BlobStatus status(ResultSet row) throws SQLException {
         if (row.getBoolean("live")) {
             return live(row);

@@ -104,6 +104,9 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
             LookUpBlobsResponse.Builder response = LookUpBlobsResponse.newBuilder();
             requested.forEach(blob ->
                     response.addBlobs(BlobProtoConverter.message(found.getOrDefault(blob, new BlobStatus.Unknown()))));
+            if (request.getWithBackups()) {
+                response.addAllInBackup(IdBytesConverter.ofBlobs(blobs.inBackup(requested)));
+            }
             return response.build();
         });
     }

@@ -31,7 +31,8 @@ class ModulesTest {
                     || type.getSimpleName().endsWith("AutoConfiguration"));
 
     /** Classes of {@code standalone} that use the command line, and that only commands may use in turn. */
-    private static final Set<String> PARTS_OF_COMMANDS = Set.of("EncryptionKeyPrompt", "StartManifest");
+    private static final Set<String> PARTS_OF_COMMANDS =
+            Set.of("EncryptionKeyPrompt", "StartManifest", "StartFromBackup");
 
     @ParameterizedTest
     @EnumSource

@@ -134,6 +134,11 @@ class BackupContentsIT {
                                 4_194_000,
                                 4_195_001));
                 assertThat(drill.anvil("status").output()).contains("only in the backup", "This store is a drill");
+                assertThat(drill.anvil("admin", "verify").succeeded().output()).contains("0 lost", "only in a backup");
+                assertThat(drill.anvil("admin", "verify", "--contents")
+                                .succeeded()
+                                .output())
+                        .contains("0 lost", "only in a backup");
                 s3.putObject(put -> put.bucket(BUCKET).key("in-the-drill"), RequestBody.fromString("new"));
                 moment = stateOf(drill);
                 assertThat(drill.anvil("backup", "create", "--to", place.toString())
@@ -202,6 +207,7 @@ class BackupContentsIT {
         Map<String, String> variables =
                 new HashMap<>(Map.of("ANVIL_BACKUP_ACCESS_KEY", keys.id(), "ANVIL_BACKUP_SECRET_KEY", keys.secret()));
         Map<String, String> moment;
+        Instant beforeTheAttack;
         try (ChildProcess _ = new Tool(
                         folder,
                         Map.of(
@@ -238,7 +244,7 @@ class BackupContentsIT {
                                 .output())
                         .contains("still protects");
                 variables.put(KEY, up.value(KEY));
-                variables.put("ANVIL_BACKUP_AS_OF", Instant.now().toString());
+                beforeTheAttack = Instant.now();
 
                 for (ObjectVersion file :
                         minio.listObjectVersions(list -> list.bucket("locked")).versions()) {
@@ -254,6 +260,9 @@ class BackupContentsIT {
                     minio.deleteObject(delete -> delete.bucket("locked").key(file.key()));
                 }
             }
+            Map<String, String> asOf = new HashMap<>(variables);
+            asOf.put("ANVIL_BACKUP_AS_OF", beforeTheAttack.toString());
+            job(asOf, "restore", "--new-store", "--from", address);
             try (Instance drill = Instance.up(folder.resolve("new"), variables, "--from-backup", address)) {
                 assertThat(stateOf(drill)).isEqualTo(moment);
                 awaitAllOnTheDrives(drill);
@@ -461,7 +470,7 @@ class BackupContentsIT {
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(
                                 suite.anvil("admin", "verify", "--json").output())
-                        .contains("\"reduced\": 0", "\"lost\": 0", "\"uncertain\": 0"));
+                        .contains("\"reduced\": 0", "\"inBackup\": 0", "\"lost\": 0", "\"uncertain\": 0"));
     }
 
     private static String firstName(String output) {

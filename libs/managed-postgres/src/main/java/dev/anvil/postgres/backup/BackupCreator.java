@@ -132,9 +132,6 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
         }
         progress.accept("testing it by a restore");
         rows.finish(name, file.test(environment.folder(), progress));
-        if (contents.isPresent()) {
-            contents.get().noteFinished();
-        }
     }
 
     private void requireOtherStore() throws IOException, SQLException {

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 /**
  * Encrypts a stream in pieces with AES-GCM, like <a href="https://eprint.iacr.org/2015/189">STREAM</a>.
  * Each file has a key of its own, derived from the encryption key and a salt. A piece is bound to the name of the
- * backup or index and to its position, and an empty one marks the end. So no byte is returned that was changed or moved, and a
- * file cannot be cut off, or pass for another backup.
+ * backup or index and to its position, and an empty one marks the end. So no byte is returned that was changed or
+ * moved, and a file cannot be cut off, or pass for another backup.
  *
  * <pre>
  *   "anvil-backup-", {@link DataFormat}, "\n", id of the key, salt, (length, encrypted piece)…
@@ -117,6 +117,16 @@ final class BackupEncryption {
             return AesGcm.decrypt(key, context(name, index), read(name, file, Math.clamp(length, 0, 2 * PIECE_BYTES)))
                     .orElseThrow(() -> damaged(name));
         });
+    }
+
+    /** Reads the whole file. A file whose key is unknown is not intact. */
+    boolean isIntact(String name, InputStream file) throws IOException {
+        try {
+            decrypt(name, file).transferTo(OutputStream.nullOutputStream());
+            return true;
+        } catch (CommandFailure _) {
+            return false;
+        }
     }
 
     private static int readFormat(String name, InputStream file) throws IOException {

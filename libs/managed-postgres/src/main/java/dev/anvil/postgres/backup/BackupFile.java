@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -61,12 +62,18 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
         return readManifest(open());
     }
 
+    /** The file is written once, so further versions come from an attack, and only an intact one is used. */
     private InputStream open() throws IOException {
-        BackupPlace.StoredFile file = PlaceFiles.of(place).backups().get(name);
-        if (file == null) {
+        List<BackupPlace.StoredFile> versions = PlaceFiles.of(place).backups().get(name);
+        if (versions == null) {
             throw new CommandFailure(place.address() + " has no backup " + name);
         }
-        return encryption.decrypt(name.value(), place.read(file));
+        for (BackupPlace.StoredFile version : versions.reversed().subList(0, versions.size() - 1)) {
+            if (encryption.isIntact(name.value(), place.read(version))) {
+                return encryption.decrypt(name.value(), place.read(version));
+            }
+        }
+        return encryption.decrypt(name.value(), place.read(versions.getFirst()));
     }
 
     private static Manifest readManifest(InputStream plain) throws IOException {
@@ -102,6 +109,10 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
                 contents.compareWithPlace();
                 if (hasContents) {
                     rows.requireIndexCovers(name);
+                    BackupInfo.warning(
+                                    name.value(),
+                                    Optional.of(new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst())))
+                            .ifPresent(warning -> progress.accept("WARNING  " + warning));
                 }
             }
         }

@@ -42,7 +42,9 @@ public record BackupInfo(
     static List<BackupInfo> of(String place, PlaceFiles files, Optional<Recorded> recorded) {
         List<BackupInfo> backups = new ArrayList<>();
         Map<BackupName, Long> unknown = new HashMap<>();
-        files.backups().forEach((name, file) -> unknown.put(name, file.bytes()));
+        files.backups()
+                .forEach((name, versions) ->
+                        unknown.put(name, versions.getFirst().bytes()));
         for (BackupRows.Row row : recorded.map(Recorded::rows).orElse(List.of())) {
             Optional<Long> bytes = Optional.ofNullable(unknown.remove(row.name()));
             if (bytes.isPresent() || row.place().equals(place)) {

@@ -95,11 +95,11 @@ record BackupRestorer(
             throws IOException, SQLException, InterruptedException {
         file.restoreInto(target, progress);
         if (!isNewStore) {
+            remainADrill(target);
             return;
         }
         try (PostgresSession global = PostgresSession.open(target.global());
-                PostgresSession regional = PostgresSession.open(target.regional());
-                BackupRows rows = BackupRows.open(target)) {
+                PostgresSession regional = PostgresSession.open(target.regional())) {
             regional.execute("select forget_drives()");
             regional.execute("vacuum analyze blob");
             global.update("delete from task where type = any (?)", (Object)
@@ -108,10 +108,16 @@ record BackupRestorer(
             environment.adoptSettings(
                     manifest.node().others().settings(),
                     regions.stream().filter(_ -> regions.size() == 1).findAny());
-            BackupInfo.warning(
-                            file.name().value(),
-                            Optional.of(new BackupInfo.Recorded(manifest.catalogue(), rows.newestFirst())))
-                    .ifPresent(warning -> progress.accept("WARNING  " + warning));
+        }
+    }
+
+    /** The backup may be one of the original, whose rows would let this store write to its place. */
+    private void remainADrill(DatabaseUrls target) throws SQLException {
+        if (Files.exists(environment.folder().startedFrom())) {
+            try (PostgresSession regional = PostgresSession.open(target.regional())) {
+                regional.execute("update catalogue set drill = true");
+            }
+            progress.accept("this store was started from a backup, so it is a drill until `anvil backup take-over`");
         }
     }
 

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +76,7 @@ public final class Backups {
         BackupCreator.Result result = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
                 rows.lock(environment.schemas().regional());
-                return BackupCreator.create(
-                        environment, databases, rows, () -> BackupPlace.of(address, variables), options, progress);
+                return BackupCreator.create(environment, databases, rows, () -> open(address), options, progress);
             }
         });
         BackupRows.Row row = result.row();
@@ -102,12 +102,7 @@ public final class Backups {
                 return untilDue;
             }
             BackupCreator.Result created = BackupCreator.create(
-                    environment,
-                    databases,
-                    rows,
-                    () -> BackupPlace.of(address, variables),
-                    options,
-                    step -> LOG.info("Backup: {}", step));
+                    environment, databases, rows, () -> open(address), options, step -> LOG.info("Backup: {}", step));
             LOG.info(
                     "A backup was created: {} {}",
                     created.row().name(),
@@ -129,7 +124,7 @@ public final class Backups {
         try (BackupRows rows = BackupRows.open(databases)) {
             boolean isDrill = rows.isDrill();
             for (String address : isDrill && rows.tryLock() ? rows.placesInUse() : List.<String>of()) {
-                try (BackupPlace place = BackupPlace.of(address, variables)) {
+                try (BackupPlace place = open(address)) {
                     new ContentBackup(environment, databases, rows, place, step -> LOG.info("Backup: {}", step))
                             .follow();
                 }
@@ -154,34 +149,32 @@ public final class Backups {
             throws IOException, SQLException, InterruptedException {
         return withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases);
-                    BackupPlace place = BackupPlace.of(address, variables)) {
+                    BackupPlace place = open(address)) {
                 rows.lock(environment.schemas().regional());
-                ContentBackup contents = new ContentBackup(environment, databases, rows, place, progress);
-                contents.open();
-                long packs = contents.checkAll();
-                boolean mayWrite = !rows.isDrill();
-                if (mayWrite) {
-                    contents.requireOwnPlace();
+                if (rows.newestFirst().stream()
+                        .noneMatch(row -> row.finished() && row.place().equals(address))) {
+                    throw new CommandFailure("this store has no backup in " + address
+                            + ": see `anvil backup list`. To test a" + " copy of a place, start a drill from it");
                 }
-                contents.replaceDamagedPacks(mayWrite);
-                if (mayWrite) {
-                    contents.writeIndexIfDamagedOrOutdated();
+                long packs = 0;
+                List<String> warnings = List.of();
+                if (rows.newestFirst().stream()
+                        .anyMatch(row -> row.hasContents() && row.place().equals(address))) {
+                    ContentBackup contents = new ContentBackup(environment, databases, rows, place, progress);
+                    packs = contents.verify(!rows.isDrill());
+                    warnings = contents.warnings();
                 }
                 List<BackupRows.Row> here = rows.newestFirst().stream()
                         .filter(row -> row.finished() && row.place().equals(address))
                         .toList();
-                if (here.isEmpty()) {
-                    throw new CommandFailure(address + " has no backup of this store");
-                }
                 List<String> incomplete = new ArrayList<>();
                 for (BackupRows.Row row : here.reversed()) {
                     problemOf(place, row).ifPresent(problem -> incomplete.add(row.name() + ": " + problem));
                 }
-                rows.noteWarnings(Stream.concat(
-                                contents.warnings().stream(),
-                                incomplete.stream().map(problem -> problem + "."))
-                        .toList());
-                return new Verified(here.size(), packs, contents.warnings(), incomplete);
+                rows.noteWarnings(
+                        Stream.concat(warnings.stream(), incomplete.stream().map(problem -> problem + "."))
+                                .toList());
+                return new Verified(here.size(), packs, warnings, incomplete);
             }
         });
     }
@@ -212,7 +205,7 @@ public final class Backups {
 
     /** @param recorded empty if the catalogue cannot be read */
     public Listing list(String address, Optional<BackupInfo.Recorded> recorded) {
-        try (BackupPlace place = BackupPlace.of(address, variables)) {
+        try (BackupPlace place = open(address)) {
             return new Listing(BackupInfo.of(address, PlaceFiles.of(place), recorded), Optional.empty());
         } catch (IOException | CommandFailure | InvalidSettingException e) {
             return new Listing(BackupInfo.of(address, PlaceFiles.NONE, recorded), Optional.of(FailureMessage.of(e)));
@@ -221,7 +214,7 @@ public final class Backups {
 
     /** Returns whether the backup contains its objects. Fails if it does not exist. */
     public boolean hasContents(String address, String name) throws IOException {
-        try (BackupPlace place = BackupPlace.of(address, variables)) {
+        try (BackupPlace place = open(address)) {
             BackupName backup = BackupName.parse(name);
             PlaceFiles files = PlaceFiles.of(place);
             if (!files.backups().containsKey(backup)) {
@@ -234,7 +227,7 @@ public final class Backups {
     /** Restores a backup into a temporary server. If there can be none, it only reads the file and returns false. */
     public boolean test(String address, String name, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
-        try (BackupPlace place = BackupPlace.of(address, variables)) {
+        try (BackupPlace place = open(address)) {
             return file(place, name).test(folder, progress);
         }
     }
@@ -246,7 +239,7 @@ public final class Backups {
      */
     public void restore(String address, String name, List<Path> drives, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
-        try (BackupPlace place = BackupPlace.of(address, variables)) {
+        try (BackupPlace place = open(address)) {
             new BackupRestorer(environment, file(place, name), drives, false, progress).restore(externalDatabases());
         }
     }
@@ -269,7 +262,7 @@ public final class Backups {
             throw new CommandFailure("the backup " + name.get()
                     + " has only the catalogue, so it needs the former drives:" + " see `anvil backup restore`");
         }
-        try (BackupPlace place = BackupPlace.of(address, variables)) {
+        try (BackupPlace place = open(address)) {
             BackupFile file = file(
                     place,
                     name.isPresent() ? name.get() : newestWithContents(place).value());
@@ -331,7 +324,7 @@ public final class Backups {
 
     private void deleteInPlace(DatabaseUrls databases, BackupRows rows, BackupRows.Row row, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
-        try (BackupPlace place = BackupPlace.of(row.place(), variables)) {
+        try (BackupPlace place = open(row.place())) {
             Optional<ContentBackup> contents = row.hasContents()
                     ? Optional.of(new ContentBackup(environment, databases, rows, place, progress))
                     : Optional.empty();
@@ -350,6 +343,10 @@ public final class Backups {
                 contents.get().warnings().forEach(progress);
             }
         }
+    }
+
+    private BackupPlace open(String address) {
+        return BackupPlace.of(address, variables, InstantSource.system());
     }
 
     private BackupFile file(BackupPlace place, String name) {

@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -48,14 +49,16 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>A pack is durable before a row points into it, and an index is written after all packs that it names.
- *   <li>No pack is deleted while a kept backup needs one of its extents, or while the newest index file places such an
- *       extent there.
+ *   <li>No pack is deleted while a kept backup needs one of its extents, or while one of the two newest index files
+ *       places such an extent there.
  *   <li>No pack is deleted while the place has a backup of this catalogue that the working copy does not cover.
  * </ol>
  *
  * <p>The caller holds the lock of the backups.
  */
 final class ContentBackup {
+    private static final Pattern PACK_FILE = Pattern.compile(".*/[0-9a-f-]{36}(\\.partial)?");
+
     /** Each run reads back one of this many packs. */
     private static final int PACKS_PER_SAMPLE = 200;
 
@@ -78,6 +81,7 @@ final class ContentBackup {
     private final PackCopier copier;
     private final Consumer<String> progress;
     private final List<String> warnings = new ArrayList<>();
+    private List<BackupName> unknownAtStart = List.of();
     private boolean hasOrphans;
 
     ContentBackup(
@@ -129,13 +133,24 @@ final class ContentBackup {
         }
         boolean isLoaded = (hasNewerIndex(files) || !index.hasPacks()) && load(files, Optional.empty());
         if (!isLoaded && !known.isEmpty() && known.stream().noneMatch(row -> files.hasIndex(row.name()))) {
-            if (index.hasOnlyCopies()) {
-                throw new CommandFailure(place.address() + " has none of its backups, although some objects exist only"
-                        + " there: mount its disk, or bring its files back");
+            if (index.mayHaveOnlyCopies()) {
+                throw new CommandFailure(
+                        place.address() + " has none of its backups, although some objects may exist only"
+                                + " there: mount its disk, or bring its files back");
             }
             index.clear();
         }
+        unknownAtStart = unknown(files);
         compareWithPlace();
+    }
+
+    /** Fails unless the place has a backup that this store has there, and changes nothing. */
+    private void requireKnownBackup() throws IOException, SQLException {
+        PlaceFiles files = PlaceFiles.of(place);
+        if (known().stream().noneMatch(row -> files.backups().containsKey(row.name()))) {
+            throw new CommandFailure(
+                    place.address() + " has none of the backups that this store has there: mount its disk");
+        }
     }
 
     private boolean hasNewerIndex(PlaceFiles files) throws SQLException {
@@ -176,17 +191,24 @@ final class ContentBackup {
         return false;
     }
 
-    /** Finds the packs that are missing or have another size, without reading any. */
+    /**
+     * Finds the packs that are missing or have another size, without reading any. A pack is written once, so another
+     * version counts only if its own is gone, as in a copy of the place.
+     */
     void compareWithPlace() throws IOException, SQLException {
         for (int folder = 0; folder < Pack.FOLDERS; folder++) {
-            Map<String, StoredFile> files = filesIn(folder);
+            Map<String, List<StoredFile>> files = filesIn(folder);
             for (PackIndex.PackRow pack : index.packsIn(folder)) {
-                StoredFile file = files.remove(path(pack));
-                String version = file == null ? null : file.version();
+                List<StoredFile> versions = Objects.requireNonNullElse(files.remove(path(pack)), List.of());
+                Optional<StoredFile> file = versions.stream()
+                        .filter(one -> one.version().equals(pack.version()))
+                        .findAny()
+                        .or(() -> versions.reversed().stream().findFirst());
+                String version = file.map(StoredFile::version).orElse(null);
                 if (pack.bytes() > 0 && !Objects.equals(version, pack.version())) {
                     index.noteFile(pack.id(), version);
                 }
-                if (file == null || file.bytes() != pack.bytes()) {
+                if (file.filter(one -> one.bytes() == pack.bytes()).isEmpty()) {
                     index.markAsDamaged(pack.id());
                 }
             }
@@ -195,10 +217,11 @@ final class ContentBackup {
         index.countDamage();
     }
 
-    private Map<String, StoredFile> filesIn(int folder) throws IOException {
-        Map<String, StoredFile> files = new HashMap<>();
-        place.list(Pack.folder(catalogue, folder)).forEach(file -> files.put(file.path(), file));
-        return files;
+    /** Returns the versions of each pack, and no file with another name. */
+    private Map<String, List<StoredFile>> filesIn(int folder) throws IOException {
+        return place.list(Pack.folder(catalogue, folder)).stream()
+                .filter(file -> PACK_FILE.matcher(file.path()).matches())
+                .collect(Collectors.groupingBy(StoredFile::path, HashMap::new, Collectors.toList()));
     }
 
     private String path(PackIndex.PackRow pack) {
@@ -256,14 +279,25 @@ final class ContentBackup {
             warnings.add("The backup lacks " + HumanReadableText.count(uncopied, "object")
                     + " that could not be read from the drives: see `anvil status`.");
         }
+        requireNoOtherWriter();
+        long damaged = index.damagedPacks();
+        compareWithPlace();
+        if (index.damagedPacks() > damaged) {
+            throw new CommandFailure("packs have disappeared from " + place.address() + " during the backup");
+        }
         rows.noteContents(name, uncopied, lockPacks(started));
-        index.countDamage();
         indexFile.write(index.placeId(), PlaceFiles.indexPath(name, generation));
     }
 
-    /** Only now does the new index count, because it is deleted with a backup that fails its test. */
-    void noteFinished() throws SQLException {
-        index.noteWritten();
+    /** A run can be suspended for so long that a successor appears meanwhile, which may have deleted its packs. */
+    private void requireNoOtherWriter() throws IOException, SQLException {
+        List<BackupName> others = unknown(PlaceFiles.of(place)).stream()
+                .filter(name -> !unknownAtStart.contains(name))
+                .toList();
+        if (!others.isEmpty()) {
+            throw new CommandFailure("another store has written the backup " + others.getFirst() + " to "
+                    + place.address() + " meanwhile. Only one of an original and its successor may run");
+        }
     }
 
     /** The bucket locks new files by itself, but older packs must last as long. Returns until when all of them do. */
@@ -289,10 +323,23 @@ final class ContentBackup {
         check(index.prioritizeDamagedPacks() + Math.ceilDiv(index.packCount(), PACKS_PER_SAMPLE));
     }
 
-    /** Returns the number of packs. */
-    long checkAll() throws IOException, SQLException, InterruptedException {
+    /**
+     * Reads all packs, and returns their number.
+     *
+     * @param mayWrite false if damage is only reported
+     */
+    long verify(boolean mayWrite) throws IOException, SQLException, InterruptedException {
+        requireKnownBackup();
+        open();
         long count = index.packCount();
         check(count);
+        if (mayWrite) {
+            requireOwnPlace();
+        }
+        replaceDamagedPacks(mayWrite);
+        if (mayWrite) {
+            renewIndex();
+        }
         return count;
     }
 
@@ -359,28 +406,27 @@ final class ContentBackup {
                         : "Some content has no other copy: `anvil backup list` shows which backups are incomplete."));
     }
 
-    /** Writes the index again under the name of the newest backup, if extents have moved. */
+    /** Writes the index again under the names of the newest backups, if extents have moved. */
     private void writeIndexIfOutdated() throws IOException, SQLException, InterruptedException {
         if (index.isOutdated()) {
-            writeIndexFor(known().stream().findFirst());
+            writeIndexFor(known());
         }
     }
 
-    /** Also writes it if the file of the newest index cannot be read. */
-    void writeIndexIfDamagedOrOutdated() throws IOException, SQLException, InterruptedException {
+    /** An intact file may still be an earlier index with the same name, which the place has put back. */
+    private void renewIndex() throws IOException, SQLException, InterruptedException {
         List<PlaceFiles.Index> indexes = PlaceFiles.of(place).indexesOf(catalogue);
         if (!indexes.isEmpty() && !indexFile.isIntact(indexes.getFirst())) {
             warnings.add("The index " + indexes.getFirst().file().path() + " was damaged, and has been written again.");
-            writeIndexFor(known().stream().findFirst());
         }
-        writeIndexIfOutdated();
+        writeIndexFor(known());
     }
 
-    private void writeIndexFor(Optional<BackupRows.Row> newest) throws IOException, SQLException, InterruptedException {
-        if (newest.isPresent()) {
-            indexFile.write(
-                    index.placeId(),
-                    PlaceFiles.indexPath(newest.get().name(), newest.get().generation()));
+    /** Two files get it, because only an index has the keys of the packs, and one file can be damaged. */
+    private void writeIndexFor(List<BackupRows.Row> newestFirst)
+            throws IOException, SQLException, InterruptedException {
+        for (BackupRows.Row row : newestFirst.stream().limit(2).toList()) {
+            indexFile.write(index.placeId(), PlaceFiles.indexPath(row.name(), row.generation()));
         }
         index.noteWritten();
     }
@@ -388,12 +434,12 @@ final class ContentBackup {
     /** The newest backup may have the only index that knows where the extents of the others are now. */
     void prepareDeletionOf(BackupName name) throws IOException, SQLException, InterruptedException {
         List<BackupRows.Row> known = known();
-        if (known.size() == 1 && index.hasOnlyCopies()) {
+        if (known.size() == 1 && index.mayHaveOnlyCopies()) {
             throw new CommandFailure(
-                    "some objects exist only in this backup: wait until `anvil status` shows that all are fetched");
+                    "some objects may exist only in this backup: wait until `anvil status` shows neither a repair nor a restore");
         }
         if (known.size() > 1 && known.getFirst().name().equals(name)) {
-            writeIndexFor(Optional.of(known.get(1)));
+            writeIndexFor(known.subList(1, known.size()));
         }
     }
 
@@ -421,6 +467,7 @@ final class ContentBackup {
             deleteOrphans();
         }
         index.forgetObjectsWithoutExtents();
+        index.forgetMovedPlaces();
         index.unregisterIfEmpty();
     }
 
@@ -439,9 +486,10 @@ final class ContentBackup {
     private void deleteOrphans() throws IOException, SQLException {
         Instant oldEnough = Instant.now().minus(ORPHAN_AGE);
         for (int folder = 0; folder < Pack.FOLDERS; folder++) {
-            Map<String, StoredFile> files = filesIn(folder);
+            Map<String, List<StoredFile>> files = filesIn(folder);
             index.packsIn(folder).forEach(pack -> files.remove(path(pack)));
-            for (StoredFile orphan : files.values()) {
+            for (List<StoredFile> versions : files.values()) {
+                StoredFile orphan = versions.getFirst();
                 if (orphan.modified().isBefore(oldEnough)) {
                     boolean _ = place.delete(orphan.path());
                 }

@@ -1,7 +1,6 @@
 package dev.anvil.postgres.backup;
 
 import dev.anvil.backup.BackupPlace;
-import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
 import java.io.BufferedInputStream;
@@ -33,7 +32,7 @@ record IndexFile(BackupPlace place, BackupEncryption encryption, String regional
     private static final int BUFFER_BYTES = 1 << 16;
     private static final String BACKUP_COLUMNS =
             "name, generation, started, tested, has_objects, uncopied_blobs, locked_until";
-    private static final String PACK_COLUMNS = "pack_id, key, bytes, checked, locked_until";
+    private static final String PACK_COLUMNS = "pack_id, key, bytes, version, checked, locked_until";
     private static final String EXTENT_COLUMNS = "blob_id, number, pack_id, position, length, since, until, damaged";
 
     /** Writes the file, and reads it back. */
@@ -70,14 +69,7 @@ record IndexFile(BackupPlace place, BackupEncryption encryption, String regional
     }
 
     boolean isIntact(PlaceFiles.Index index) throws IOException {
-        try {
-            encryption
-                    .decrypt(index.file().path(), place.read(index.file()))
-                    .transferTo(OutputStream.nullOutputStream());
-            return true;
-        } catch (CommandFailure _) {
-            return false;
-        }
+        return encryption.isIntact(index.file().path(), place.read(index.file()));
     }
 
     /**
@@ -119,8 +111,6 @@ record IndexFile(BackupPlace place, BackupEncryption encryption, String regional
             long _ = DatabaseDump.loadRows(
                     in, "packed_extent (place_id, " + EXTENT_COLUMNS + ")", placeId + "\t", session);
             plain.transferTo(OutputStream.nullOutputStream());
-            // Versions are not saved, because a copy of the place has others.
-            session.update("update pack set version = '' where place_id = ?", placeId);
             session.execute("analyze pack, packed_extent");
             // The catalogue may be older than the index.
             PackIndex.revive(session, placeId);
@@ -129,15 +119,8 @@ record IndexFile(BackupPlace place, BackupEncryption encryption, String regional
         }
     }
 
-    /** If the backups were known under another address, the place has moved, and the index of that address goes. */
+    /** Backups that were known under another address now belong to this one. */
     private void adoptBackups(PostgresSession session) throws SQLException {
-        session.update("""
-                with moved as (
-                    delete from backup_place p
-                    where address <> ? and exists (select from backup join listed using (name) where place = p.address)
-                    returning place_id
-                ), extents as (delete from packed_extent where place_id in (select place_id from moved))
-                delete from pack where place_id in (select place_id from moved)""", place.address());
         session.update(
                 "delete from backup where place = ? and generation is not null and name not in (select name from listed)",
                 place.address());

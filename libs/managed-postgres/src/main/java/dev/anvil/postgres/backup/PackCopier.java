@@ -12,8 +12,10 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +51,7 @@ final class PackCopier {
     private static final int MAX_PACK_BYTES = 4 * Pack.storedBytes(Pack.EXTENT_BYTES);
     private static final int MAX_EXTENTS = 10_000;
     private static final int PAGE = 2_000;
+    private static final int READ_BACK_BYTES = 4_096;
 
     /** Each writer has one pack in memory. They take a tenth of the heap, which a server also needs for clients. */
     private static final int WRITERS = Math.clamp(Runtime.getRuntime().maxMemory() / 10 / MAX_PACK_BYTES, 1, 4);
@@ -172,11 +175,26 @@ final class PackCopier {
             List<Pack.Extent> unread = isCopied.getOrDefault(false, List.of());
             // The gaps would otherwise have the bytes of an earlier pack.
             unread.forEach(extent -> Arrays.fill(buffer, extent.position(), endOf(extent), (byte) 0));
-            StoredFile file = copied.isEmpty()
-                    ? null
-                    : place.write(Pack.path(catalogue, pack.id()), buffer, endOf(copied.getLast()));
+            StoredFile file =
+                    copied.isEmpty() ? null : store(Pack.path(catalogue, pack.id()), buffer, endOf(copied.getLast()));
             return new Written(pack.id(), buffer, file, copied, unread);
         };
+    }
+
+    /** Older copies are deleted on the strength of this pack, so the word of the place is not enough. */
+    private StoredFile store(String path, byte[] buffer, int length) throws IOException {
+        StoredFile file = place.write(path, buffer, length);
+        int from = Math.max(0, length - READ_BACK_BYTES);
+        try {
+            if (Arrays.equals(
+                    place.read(path, file.version(), from, length - from), Arrays.copyOfRange(buffer, from, length))) {
+                return file;
+            }
+        } catch (NoSuchFileException _) {
+            // The message is the same as for other bytes.
+        }
+        throw new IOException(
+                place.address() + " has confirmed a pack, but does not return it: check that store or disk");
     }
 
     private static int endOf(Pack.Extent extent) {
@@ -260,7 +278,7 @@ final class PackCopier {
             }
         };
         copies.stream().collect(Collectors.groupingBy(PackIndex.Copy::address)).forEach((address, inPlace) -> {
-            try (BackupPlace source = BackupPlace.of(address, environment.variables())) {
+            try (BackupPlace source = BackupPlace.of(address, environment.variables(), InstantSource.system())) {
                 readPacksOf(source, inPlace, receiver);
             } catch (InvalidSettingException e) {
                 output.accept(address + " cannot be read: " + e.getMessage());

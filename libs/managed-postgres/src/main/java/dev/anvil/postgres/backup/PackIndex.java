@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class PackIndex {
     private static final String WANTED = "wanted_extent";
 
-    /** Above this share of the needed bytes, the packs with most unneeded ones are rewritten, down to the next share. */
+    /** Above this share of the needed bytes, the emptiest packs are rewritten, down to the next share. */
     private static final double MAX_GARBAGE = 0.25;
 
     private static final double GARBAGE_AFTER_PRUNING = 0.2;
@@ -84,13 +84,19 @@ final class PackIndex {
         return session.isTrue("p.succession > c.succession from backup_place p, catalogue c where " + here);
     }
 
-    /** Returns whether the store was started from this place, and has not fetched all blobs yet. */
-    boolean hasOnlyCopies() throws SQLException {
+    /**
+     * Returns whether the drives may lack live content that this place has: the store was started from it, shards were
+     * lost, or the catalogue was restored and has not been compared with the drives yet.
+     */
+    boolean mayHaveOnlyCopies() throws SQLException {
         return session.isTrue("""
                 exists (
                     select from blob b
-                    where state = blob_live() and btrim(placement, '\\x00') = ''
-                        and exists (select from packed_extent where blob_id = b.blob_id and %s))""".formatted(here));
+                    where state = blob_live()
+                        and exists (select from packed_extent where blob_id = b.blob_id and %s)
+                        and (btrim(placement, '\\x00') = '' or cardinality(damaged_shards) > 0
+                            or (select halted_at is not null from catalogue) or exists (select from unverified_drives())
+                            or exists (select from census_range where repairs > 0)))""".formatted(here));
     }
 
     /** Forgets all packs and backups, because the place no longer has them. */
@@ -105,9 +111,16 @@ final class PackIndex {
         boolean hasBackups = session.isTrue(
                 "exists (select from backup join backup_place on place = address where backup.generation is not null and "
                         + here + ")");
-        if (!hasBackups && !hasOnlyCopies()) {
+        if (!hasBackups && !mayHaveOnlyCopies()) {
             clear();
             unregisterIfEmpty();
+        }
+    }
+
+    /** A place whose backups have appeared under another address has moved. */
+    void forgetMovedPlaces() throws SQLException {
+        for (String other : session.column("select address from backup_place where generation > 0 and not " + here)) {
+            new PackIndex(session, other).forgetIfUnused();
         }
     }
 
@@ -118,11 +131,13 @@ final class PackIndex {
 
     /**
      * Starts the next generation, without the blobs that are dead by now. The caller takes its snapshot afterwards, in
-     * which they are dead too (rule DEAD).
+     * which they are dead too (rule DEAD). A successor skips ahead, so that no index of its original is newer.
      */
     long beginGeneration(int keep) throws SQLException {
-        long generation = session.number("update backup_place set generation = generation + 1, keep = "
-                + (keep == Integer.MAX_VALUE ? "keep" : keep) + " where " + here + " returning generation");
+        long generation = session.number(
+                "update backup_place set generation = greatest(generation, (select succession from catalogue)) + 1,"
+                        + " keep = "
+                        + (keep == Integer.MAX_VALUE ? "keep" : keep) + " where " + here + " returning generation");
         endExtents("not exists (select from blob where blob_id = e.blob_id and state = blob_live())");
         return generation;
     }
@@ -385,9 +400,7 @@ final class PackIndex {
     }
 
     void noteWritten() throws SQLException {
-        session.execute(
-                "update backup_place set index_outdated = false, succession = (select succession from catalogue) where "
-                        + here);
+        session.execute("update backup_place set index_outdated = false where " + here);
     }
 
     long packCount() throws SQLException {

@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
 /**
  * The backups and indexes in a place, as their names describe them.
  *
- * @param indexes the newest first
+ * @param backups the versions of each file, the newest first
+ * @param indexes the newest first, with each of their versions
  */
-record PlaceFiles(Map<BackupName, StoredFile> backups, List<Index> indexes) {
+record PlaceFiles(Map<BackupName, List<StoredFile>> backups, List<Index> indexes) {
     private static final String INDEX_EXTENSION = ".anvil-index";
     private static final Pattern INDEX = Pattern.compile("([^.]+)\\.(\\d{1,18})" + Pattern.quote(INDEX_EXTENSION));
 
@@ -27,10 +28,12 @@ record PlaceFiles(Map<BackupName, StoredFile> backups, List<Index> indexes) {
     record Index(BackupName backup, long generation, StoredFile file) {}
 
     static PlaceFiles of(BackupPlace place) throws IOException {
-        Map<BackupName, StoredFile> backups = new HashMap<>();
+        Map<BackupName, List<StoredFile>> backups = new HashMap<>();
         List<Index> indexes = new ArrayList<>();
         for (StoredFile file : place.list("")) {
-            BackupName.ofFile(file.path()).ifPresent(name -> backups.put(name, file));
+            BackupName.ofFile(file.path())
+                    .ifPresent(name -> backups.computeIfAbsent(name, _ -> new ArrayList<>())
+                            .add(file));
             Matcher index = INDEX.matcher(file.path());
             if (index.matches() && BackupName.isValid(index.group(1))) {
                 indexes.add(new Index(new BackupName(index.group(1)), Long.parseLong(index.group(2)), file));
@@ -57,6 +60,10 @@ record PlaceFiles(Map<BackupName, StoredFile> backups, List<Index> indexes) {
 
     /** Returns the backups that contain their objects, the newest first. */
     List<BackupName> withContents() {
-        return indexes.stream().map(Index::backup).filter(backups::containsKey).toList();
+        return indexes.stream()
+                .map(Index::backup)
+                .filter(backups::containsKey)
+                .distinct()
+                .toList();
     }
 }

@@ -7,6 +7,7 @@ import dev.anvil.backup.BackupPlace;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,9 +25,10 @@ class BackupCreatorTest {
     void aFailedWriteLeavesNoFile(@TempDir Path folder) {
         BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));
 
-        assertThatThrownBy(() -> BackupPlace.of(folder.toString(), Map.of()).write(name.file(), 0, _ -> {
-                    throw new SQLException("the session was closed");
-                }))
+        assertThatThrownBy(() -> BackupPlace.of(folder.toString(), Map.of(), InstantSource.system())
+                        .write(name.file(), 0, _ -> {
+                            throw new SQLException("the session was closed");
+                        }))
                 .hasRootCauseInstanceOf(SQLException.class);
 
         assertThat(folder).isEmptyDirectory();

@@ -36,6 +36,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,7 +110,7 @@ class BackupIT {
     void backupIsTestedListedAndRestoredWithHaltedDeletions(@TempDir Path backups) throws Exception {
         execute(source.regional(), ADD_BLOB);
         execute(source.regional(), "insert into outbox (type, subject, due) values (2, E'\\\\.\\n\\tü', 'infinity')");
-        BackupPlace place = BackupPlace.of(backups.toString(), VARIABLES);
+        BackupPlace place = BackupPlace.of(backups.toString(), VARIABLES, InstantSource.system());
         BackupName foreign = BackupName.create(Instant.EPOCH, new UUID(0, 0));
         Files.createFile(backups.resolve(foreign.file()));
         BackupName name;
@@ -123,7 +124,7 @@ class BackupIT {
                             environment(VARIABLES),
                             source,
                             rows,
-                            () -> BackupPlace.of(place.address(), VARIABLES),
+                            () -> BackupPlace.of(place.address(), VARIABLES, InstantSource.system()),
                             CATALOGUE_ONLY,
                             _ -> {})
                     .row();
@@ -222,7 +223,7 @@ class BackupIT {
                             environment(VARIABLES),
                             source,
                             rows,
-                            () -> BackupPlace.of(backups.toString(), VARIABLES),
+                            () -> BackupPlace.of(backups.toString(), VARIABLES, InstantSource.system()),
                             CATALOGUE_ONLY,
                             steps::add)
                     .row();
@@ -287,13 +288,18 @@ class BackupIT {
         try (BackupRows rows = BackupRows.open(source)) {
             BackupEnvironment otherKey = environment(Map.of(BackupEncryption.KEY, "cd".repeat(32)));
             assertThatThrownBy(() -> BackupCreator.create(
-                            otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), CATALOGUE_ONLY, _ -> {}))
+                            otherKey,
+                            source,
+                            rows,
+                            () -> BackupPlace.of(missing, VARIABLES, InstantSource.system()),
+                            CATALOGUE_ONLY,
+                            _ -> {}))
                     .hasMessageContaining("is not the key of this catalogue");
             assertThatThrownBy(() -> BackupCreator.create(
                             environment(VARIABLES),
                             external(),
                             rows,
-                            () -> BackupPlace.of(missing, VARIABLES),
+                            () -> BackupPlace.of(missing, VARIABLES, InstantSource.system()),
                             CATALOGUE_ONLY,
                             _ -> {}))
                     .hasMessageContaining("does not exist");
@@ -365,7 +371,7 @@ class BackupIT {
                             environment(VARIABLES),
                             source,
                             rows,
-                            () -> BackupPlace.of(backups.toString(), VARIABLES),
+                            () -> BackupPlace.of(backups.toString(), VARIABLES, InstantSource.system()),
                             CATALOGUE_ONLY,
                             steps::add)
                     .row();

@@ -1,6 +1,7 @@
 package dev.anvil.postgres.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.backup.BackupPlace;
@@ -31,8 +32,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,6 +45,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -59,6 +63,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Backups with objects, of a catalogue without services. The content of a blob follows from its id, and a restore is
@@ -304,6 +309,107 @@ class ContentBackupIT {
     }
 
     @Test
+    void onlyPacksAreDeletedAndNoLinkIsFollowed(@TempDir Path elsewhere) throws Exception {
+        add(1, 1_000);
+        var _ = store.backUp(1);
+        Path pack = packs().getFirst();
+        FileTime old = FileTime.from(Instant.EPOCH);
+        Path foreign = Files.setLastModifiedTime(Files.createFile(pack.resolveSibling("notes.txt")), old);
+        Path orphan = Files.setLastModifiedTime(Files.createFile(pack.resolveSibling(new UUID(1, 1).toString())), old);
+
+        var _ = store.backUp(1);
+
+        assertThat(foreign).exists();
+        assertThat(orphan).doesNotExist();
+        Path unused = Objects.requireNonNull(pack.getParent())
+                .resolveSibling(pack.toString().contains("/00/") ? "01" : "00");
+        Files.createSymbolicLink(unused, elsewhere);
+        assertThatThrownBy(() -> store.backUp(1)).hasMessageContaining("symbolic link");
+    }
+
+    @Test
+    void aPlaceThatKeepsNoPackDisplacesNoBackup() throws Exception {
+        add(1, 1_000);
+        String first = store.backUp(1).name();
+        Set<UUID> atFirst = Set.copyOf(live);
+        add(1, 1_000);
+        BackupPlace real = BackupPlace.of(place.toString(), Map.of(), InstantSource.system());
+        BackupPlace forgetful = (BackupPlace) java.lang.reflect.Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {BackupPlace.class}, (_, method, arguments) -> {
+                    Object result = method.invoke(real, arguments);
+                    if (result instanceof BackupPlace.StoredFile file
+                            && file.path().startsWith("packs-")) {
+                        Files.write(place.resolve(file.path()), new byte[0]);
+                    }
+                    return result;
+                });
+
+        try (BackupRows rows = BackupRows.open(store.urls)) {
+            assertThatThrownBy(() -> BackupCreator.create(
+                            store, store.urls, rows, () -> forgetful, new Backups.Options(1, true), _ -> {}))
+                    .hasMessageContaining("does not return it");
+        }
+        assertThat(contentsOf(first)).isEqualTo(atFirst);
+    }
+
+    @Test
+    void theLastBackupStaysWhileTheDrivesMayLackItsContent(@TempDir Path shelf) throws Exception {
+        add(3, 1_000);
+        String only = store.backUp(1).name();
+        execute(store.urls.regional(), "update catalogue set halted_at = now()");
+
+        assertThatThrownBy(() -> store.backups().delete(only, false, _ -> {}))
+                .hasMessageContaining("only in this backup");
+
+        FileSystemUtils.copyRecursively(place, shelf);
+        assertThatThrownBy(() -> store.backups().verify(shelf.toString(), _ -> {}))
+                .hasMessageContaining("has no backup");
+        FileSystemUtils.deleteRecursively(place);
+        Files.createDirectory(place);
+        assertThatThrownBy(() -> store.backups().verify(place.toString(), _ -> {}))
+                .hasMessageContaining("mount its disk");
+        assertThatThrownBy(() -> store.backUp(1)).hasMessageContaining("mount its disk");
+        assertThat(store.text("select count(*) from packed_extent where not damaged"))
+                .isEqualTo("3");
+    }
+
+    @Test
+    void aSuspendedBackupOfTheOriginalYieldsToTheSuccessor() throws Exception {
+        add(3, 1_000);
+        String first = store.backUp(1).name();
+        Store successor = restored(first);
+        var _ = successor.backups().takeOver();
+        List<String> ofSuccessor = new ArrayList<>();
+        store.afterSnapshot =
+                () -> assertThatCode(() -> ofSuccessor.add(successor.backUp(1).name()))
+                        .doesNotThrowAnyException();
+
+        assertThatThrownBy(() -> store.backUp(1)).hasMessageContaining("another store");
+
+        assertThat(files())
+                .filteredOn(file -> file.toString().endsWith(".anvil-index"))
+                .singleElement()
+                .asString()
+                .contains(ofSuccessor.getFirst());
+        assertThat(contentsOf(ofSuccessor.getFirst())).isEqualTo(live);
+    }
+
+    @Test
+    void rewrittenPacksSurviveADamagedIndex() throws Exception {
+        List<UUID> blobs = add(10, 1_000);
+        var _ = store.backUp(2);
+        delete(blobs.subList(0, 5));
+        String second = store.backUp(2).name();
+        String third = store.backUp(2).name();
+
+        flipAByte(place.resolve(third + ".3.anvil-index"));
+
+        assertThat(packBytes()).isLessThan(6_000);
+        assertThat(contentsOf(second)).isEqualTo(live);
+        assertThat(contentsOf(third)).isEqualTo(live);
+    }
+
+    @Test
     void aLostIndexIsWrittenAgain() throws Exception {
         add(3, 1_000);
         var _ = store.backUp(7);
@@ -363,7 +469,7 @@ class ContentBackupIT {
     private Set<UUID> contentsOf(String backup) throws Exception {
         Store restored = restored(backup);
         try (PostgresSession session = PostgresSession.open(restored.urls.regional());
-                BackupPlace files = BackupPlace.of(place.toString(), Map.of())) {
+                BackupPlace files = BackupPlace.of(place.toString(), Map.of(), InstantSource.system())) {
             assertThat(
                             session.number(
                                     "select count(*) from blob where not exists (select from blobs_in_backup(array[blob_id], array[length]))"))
