@@ -29,7 +29,9 @@ create table backup_place (
     -- How many backups the last run has kept. Null if it deletes none.
     keep integer,
     -- Extents have moved, so no pack may be deleted before the index is written again.
-    index_outdated boolean not null default false
+    index_outdated boolean not null default false,
+    -- Why the last read for a client or a repair has failed. Null if it has not.
+    read_failure text
 );
 
 create table pack (

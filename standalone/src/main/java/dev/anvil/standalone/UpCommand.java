@@ -128,6 +128,7 @@ final class UpCommand implements Callable<Integer> {
             // The backup has brought settings and keys.
             settings = readSettings(options, System.getenv());
         }
+        StartFromBackup.requireNotInterrupted(settings.folder());
         if (detach) {
             return new DetachedProcessLauncher(settings.folder(), arguments(), System.out).await();
         }

@@ -133,7 +133,7 @@ class InstanceStatusTest {
                         1,
                         3,
                         List.of(standby))),
-                new LastBackup(null, "", false, "", false, true, false, "", false),
+                new LastBackup(null, "", false, "", false, true, false, "", "", false),
                 List.of(new Finding(Kind.OBJECTS_DEGRADED, Severity.WARN, "30 objects are being repaired", "Wait.")));
     }
 

@@ -4,6 +4,7 @@ import dev.anvil.backup.BackupPlace.StoredFile;
 import dev.anvil.model.CommandFailure;
 import java.io.Closeable;
 import java.io.File;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -85,7 +86,17 @@ record BackupFolder(Path root) implements BackupPlace {
     private OutputStream create(Path file) throws IOException {
         createFolder(Objects.requireNonNull(file.getParent()));
         Files.deleteIfExists(file);
-        return Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+        return new FilterOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                try {
+                    out.write(bytes, offset, length);
+                } catch (IOException e) {
+                    // "No space left on device" does not say which.
+                    throw new IOException("cannot write to " + root + ": " + e.getMessage(), e);
+                }
+            }
+        };
     }
 
     private void createFolder(Path folder) throws IOException {
@@ -148,7 +159,7 @@ record BackupFolder(Path root) implements BackupPlace {
     /** The folder is never created, because it would be on the wrong disk if its own is not mounted. */
     private Path resolve(String path) {
         if (!Files.isDirectory(root)) {
-            throw new CommandFailure("the folder " + root + " does not exist: create it, or mount its disk");
+            throw new CommandFailure("the folder " + root + " does not exist: check the path, and mount its disk");
         }
         for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
             Path folder = root.resolve(path.substring(0, slash));

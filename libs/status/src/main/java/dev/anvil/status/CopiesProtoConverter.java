@@ -80,6 +80,7 @@ public final class CopiesProtoConverter {
                 .setScheduled(backup.scheduled())
                 .setHasContents(backup.hasContents())
                 .setWarning(backup.warning())
+                .setReadFailure(backup.readFailure())
                 .setDrill(backup.drill())
                 .setOverdue(backup.overdue())
                 .setFailure(backup.failure());
@@ -150,6 +151,7 @@ public final class CopiesProtoConverter {
                 message.getScheduled(),
                 message.getHasContents(),
                 message.getWarning(),
+                message.getReadFailure(),
                 message.getDrill());
     }
 }

@@ -59,7 +59,18 @@ public final class BackupContentReader implements AutoCloseable {
     private final Map<String, BackupPlace> places = new ConcurrentHashMap<>();
     private final Semaphore memory;
 
-    private record Copy(BlobRange range, String address, UUID catalogue, boolean damaged, PackReader.Wanted location) {}
+    /**
+     * @param missing whether the last look at the place did not find the pack, which may have returned since
+     * @param failing whether the status says that the place cannot be read
+     */
+    private record Copy(
+            BlobRange range,
+            String address,
+            UUID catalogue,
+            boolean damaged,
+            boolean missing,
+            boolean failing,
+            PackReader.Wanted location) {}
 
     BackupContentReader(
             RegionalDatabase database, BackupAccessSettings settings, MemoryBudget budget, InstantSource clock) {
@@ -112,14 +123,17 @@ public final class BackupContentReader implements AutoCloseable {
                             row.getString("address"),
                             row.getObject("catalogue_id", UUID.class),
                             row.getBoolean("damaged"),
+                            row.getBoolean("missing"),
+                            row.getBoolean("failing"),
                             new PackReader.Wanted(pack, row.getString("version"), extent, within));
                 },
                 """
                 select ordinality, found.*, (select catalogue_id from catalogue)
                 from unnest(?::uuid[], ?::integer[]) with ordinality as wanted (id, extent), lateral (
-                    select number, position, length, damaged, pack_id, key, version, address
+                    select number, position, length, damaged, pack_id, key, address,
+                        coalesce(version, '') as version, version is null as missing, read_failure is not null as failing
                     from packed_extent join pack using (place_id, pack_id) join backup_place using (place_id)
-                    where blob_id = id and number = extent and version is not null offset 0) as found""",
+                    where blob_id = id and number = extent offset 0) as found""",
                 ranges.stream().map(one -> one.blob().value()).toArray(UUID[]::new),
                 ranges.stream()
                         .map(one -> (int) (one.range().offset() / Pack.EXTENT_BYTES))
@@ -136,6 +150,7 @@ public final class BackupContentReader implements AutoCloseable {
             Map<PackReader.Wanted, Copy> open = copies.stream()
                     .filter(copy -> copy.address().equals(address) && !found.containsKey(copy.range()))
                     .collect(Collectors.toMap(Copy::location, copy -> copy, (one, _) -> one, HashMap::new));
+            boolean wasFailing = open.values().stream().anyMatch(Copy::failing);
             try {
                 BackupPlace place = places.computeIfAbsent(
                         address, _ -> BackupPlace.of(address, settings.variables(), clock, MAX_STALL));
@@ -153,6 +168,9 @@ public final class BackupContentReader implements AutoCloseable {
                     });
                     unverified = List.copyOf(open.keySet());
                 }
+                if (wasFailing) {
+                    database.update("update backup_place set read_failure = null where address = ?", address);
+                }
                 for (Copy copy : open.values()) {
                     noteState(copy, true);
                     if (!copy.damaged()) {
@@ -162,6 +180,13 @@ public final class BackupContentReader implements AutoCloseable {
                 }
             } catch (IOException | CommandFailure | InvalidSettingException e) {
                 open.values().forEach(copy -> failures.put(copy.range(), FailureMessage.of(e)));
+                // The census already counts the objects of a missing pack as unreadable.
+                if (!wasFailing && open.values().stream().noneMatch(Copy::missing)) {
+                    database.update(
+                            "update backup_place set read_failure = left(?, 500) where address = ?",
+                            FailureMessage.of(e),
+                            address);
+                }
             }
         }
         failures.keySet().removeAll(found.keySet());
@@ -173,7 +198,7 @@ public final class BackupContentReader implements AutoCloseable {
                         failures.values().iterator().next());
             }
             throw RefusalReason.TOO_FEW_SHARDS.failure(
-                    "the content is only in a backup, which cannot be read now: see the log of the metadata service");
+                    "the content is only in a backup, which cannot be read now: see `anvil status`");
         }
         return found;
     }

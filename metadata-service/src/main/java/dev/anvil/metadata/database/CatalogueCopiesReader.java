@@ -55,6 +55,7 @@ public final class CatalogueCopiesReader {
                    coalesce((select max(finished) from backup) + e.every, e.scheduled) < now() - e.every
                        and not is_drill() as overdue,
                    b.generation is not null as has_contents, coalesce(s.warning, '') as warning, is_drill() as drill,
+                   (select coalesce(min(read_failure), '') from backup_place) as read_failure,
                    are_all_backups_incomplete() as all_incomplete, e.every is not null as scheduled
             from backup_status s
             cross join lateral (
@@ -238,6 +239,7 @@ public final class CatalogueCopiesReader {
                             row.getBoolean("scheduled"),
                             row.getBoolean("has_contents"),
                             row.getString("warning"),
+                            row.getString("read_failure"),
                             row.getBoolean("drill"));
                 })
                 .single();

@@ -72,7 +72,7 @@ class CatalogueCopiesReaderIT {
         assertThat(new CatalogueCopiesReader(databases, daily, Instant.now())
                         .read()
                         .backup())
-                .isEqualTo(new LastBackup(null, "", false, "", false, true, false, "", false));
+                .isEqualTo(new LastBackup(null, "", false, "", false, true, false, "", "", false));
 
         CatalogueCopiesReader later =
                 new CatalogueCopiesReader(databases, daily, Instant.now().minus(Duration.ofHours(25)));
@@ -95,12 +95,12 @@ class CatalogueCopiesReaderIT {
                 insert into backup (name, place, started, finished)
                 values ('a', '/done', 'epoch', now() - interval '3 days'), ('b', '/running', now(), null)""").update();
         assertThat(reader.read().backup())
-                .isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "", false, false, false, "", false));
+                .isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "", false, false, false, "", "", false));
 
         jdbc.sql("update backup_status set every = '2 days', failed = now(), failure = 'full'")
                 .update();
         assertThat(reader.read().backup())
-                .isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "full", false, true, false, "", false));
+                .isEqualTo(new LastBackup(Instant.EPOCH, "/done", false, "full", false, true, false, "", "", false));
 
         jdbc.sql("update backup_status set every = '1 day'").update();
         assertThat(reader.read().backup().overdue()).isTrue();

@@ -192,8 +192,7 @@ public final class BackupCommands {
 
         @Override
         int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
-            Backups.Verified verified =
-                    new Backups(environment).verify(requiredPlace(environment, "--from", from), output::line);
+            Backups.Verified verified = new Backups(environment).verify(address(environment), output::line);
             verified.warnings().forEach(this::warn);
             output.show(
                     verified,
@@ -204,6 +203,18 @@ public final class BackupCommands {
                                     : "These backups are incomplete:\n  "
                                             + String.join("\n  ", verified.incomplete())));
             return verified.incomplete().isEmpty() ? 0 : INCOMPLETE;
+        }
+
+        /** A store without a schedule, such as a drill, may still know just one place. */
+        private String address(BackupVariables environment) throws IOException, SQLException, InterruptedException {
+            if (place(environment, "--from", from).isEmpty()) {
+                Set<String> known =
+                        Set.copyOf(new Backups(environment).readCatalogue().places());
+                if (known.size() == 1) {
+                    return known.iterator().next();
+                }
+            }
+            return requiredPlace(environment, "--from", from);
         }
     }
 
@@ -226,8 +237,10 @@ public final class BackupCommands {
             boolean hasSchedule = place(environment, "--to", null).isPresent();
             output.show(
                     Map.of("wasDrill", wasDrill),
-                    () -> "This store is now the successor."
-                            + (hasSchedule ? "" : " To continue the daily backups, start it with --backup-to PLACE."));
+                    () -> "This store is now the successor. Its first backup locks the original out of the place"
+                            + (hasSchedule
+                                    ? ", and begins within a minute."
+                                    : ", so start it with --backup-to PLACE now."));
             return 0;
         }
     }

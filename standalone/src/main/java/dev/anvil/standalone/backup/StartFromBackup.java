@@ -6,6 +6,7 @@ import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.backup.Backups;
+import dev.anvil.postgres.database.LocalCatalogue;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.UpSettings;
@@ -53,6 +54,16 @@ public final class StartFromBackup {
             throw new CommandFailure(FailureMessage.of(e), e);
         } finally {
             root.setLevel(level);
+        }
+    }
+
+    /** A start would otherwise create an empty store, which looks healthy and stands in the way of the restore. */
+    public static void requireNotInterrupted(DataFolder folder) {
+        if (Files.exists(folder.restoring())
+                && Files.notExists(folder.driveList())
+                && !new LocalCatalogue(folder).exists()) {
+            throw new CommandFailure("a restore into " + folder + " was interrupted: repeat that command. To start an"
+                    + " empty store instead, delete " + folder.restoring());
         }
     }
 

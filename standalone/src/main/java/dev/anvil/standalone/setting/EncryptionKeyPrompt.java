@@ -48,8 +48,7 @@ public final class EncryptionKeyPrompt {
             throw new InvalidSettingException(
                     VARIABLE,
                     key.isBlank() ? "not set" : key.length() + " characters long",
-                    "set it to the 64 hexadecimal digits that the first start has shown, or the last rotation. They"
-                            + " were in secrets.env");
+                    "set it to the 64 hexadecimal digits that the store had in its secrets.env, as of the last rotation");
         }
         return key;
     }

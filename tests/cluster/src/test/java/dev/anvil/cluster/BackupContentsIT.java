@@ -1,10 +1,12 @@
 package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -122,6 +125,7 @@ class BackupContentsIT {
             calls.clear();
 
             Path data = folder.resolve("drill");
+            interruptAStart(data, variables);
             try (Instance drill = Instance.up(data, variables, "--from-backup", place.toString(), NO_WORKER);
                     S3Client s3 = drill.client()) {
                 assertThat(stateOf(drill)).isEqualTo(moment);
@@ -139,6 +143,17 @@ class BackupContentsIT {
                                 .succeeded()
                                 .output())
                         .contains("0 lost", "only in a backup");
+                Path away = Files.move(place, folder.resolve("away"));
+                assertThatThrownBy(() -> digest(s3, BUCKET, "size-300000", null))
+                        .hasMessageContaining("503");
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(drill.anvil("status").output())
+                                .contains("a backup that cannot be read", "does not exist"));
+                Files.move(away, place);
+                assertThat(stateOf(drill)).isEqualTo(moment);
+                await().atMost(LIMIT)
+                        .untilAsserted(() ->
+                                assertThat(drill.anvil("status").output()).contains("being fetched from the backup"));
                 s3.putObject(put -> put.bucket(BUCKET).key("in-the-drill"), RequestBody.fromString("new"));
                 moment = stateOf(drill);
                 assertThat(drill.anvil("backup", "create", "--to", place.toString())
@@ -172,6 +187,51 @@ class BackupContentsIT {
             }
         } finally {
             hook.stop(0);
+        }
+    }
+
+    private void interruptAStart(Path data, Map<String, String> variables) {
+        Tool tool = new Tool(folder, variables);
+        try (ChildProcess start =
+                tool.start(List.of(Checkout.anvil(), "up", "--data=" + data, "--from-backup=" + place))) {
+            await().atMost(LIMIT).until(() -> Files.exists(new DataFolder(data).restoring()));
+            List<ProcessHandle> servers = start.process().descendants().toList();
+            start.kill();
+            servers.forEach(ProcessHandle::destroyForcibly);
+        }
+        assertThat(tool.run(List.of(Checkout.anvil(), "up", "--data=" + data)).output())
+                .contains("was interrupted");
+    }
+
+    @Test
+    void objectsWaitForAPackThatArrivesLateAndASuccessorLocksItsOriginalOutAtOnce() throws Exception {
+        try (Instance original = Instance.up(folder.resolve("original"), Map.of(), "--buckets", BUCKET)) {
+            change(original, Seed.random());
+            Map<String, String> moment = stateOf(original);
+            original.anvil("backup", "create", "--to", place.toString()).succeeded();
+            Path pack = filesOfPlace().keySet().stream()
+                    .filter(file -> Files.isRegularFile(file) && file.toString().contains("/packs-"))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
+            Path late = Files.move(pack, folder.resolve("late"));
+
+            try (Instance drill = Instance.up(
+                    folder.resolve("drill"),
+                    Map.of(KEY, original.value(KEY)),
+                    "--from-backup=" + place,
+                    "--backup-to=" + place)) {
+                assertThatThrownBy(() -> stateOf(drill)).hasMessageNotContaining("is lost");
+                Files.move(late, pack);
+                assertThat(stateOf(drill)).isEqualTo(moment);
+                awaitAllOnTheDrives(drill);
+
+                drill.anvil("backup", "take-over", "--yes").succeeded();
+
+                await().atMost(LIMIT).until(() -> drill.log().contains("A backup was created"));
+                assertThat(original.anvil("backup", "create", "--to", place.toString())
+                                .output())
+                        .contains("was declared the successor");
+            }
         }
     }
 

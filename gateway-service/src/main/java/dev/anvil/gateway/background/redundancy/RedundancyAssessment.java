@@ -368,13 +368,7 @@ final class RedundancyAssessment {
                             severity,
                             subject + " being repaired",
                             "Do not remove a drive or stop a node until the repair has ended."));
-                case IN_BACKUP ->
-                    Optional.of(new Finding(
-                            Kind.OBJECTS_DEGRADED,
-                            Severity.WARN,
-                            subject + " being fetched from the backup",
-                            "Clients can read them meanwhile. Keep the place of the backup reachable until this has"
-                                    + " ended. If their number does not fall, `anvil admin tasks list` says why."));
+                case IN_BACKUP -> Optional.of(findingOfObjectsInBackup(subject));
                 case DRIVE_ABSENT ->
                     Optional.of(new Finding(
                             Kind.OBJECTS_DEGRADED,
@@ -395,6 +389,22 @@ final class RedundancyAssessment {
             };
             finding.filter(_ -> number > 0).ifPresent(findings::add);
         }
+    }
+
+    private Finding findingOfObjectsInBackup(String subject) {
+        return backup.readFailure().isEmpty()
+                ? new Finding(
+                        Kind.OBJECTS_DEGRADED,
+                        Severity.WARN,
+                        subject + " being fetched from the backup",
+                        "Clients can read them meanwhile. Keep the place of the backup reachable until this has"
+                                + " ended. If their number does not fall, `anvil admin tasks list` says why.")
+                : new Finding(
+                        Kind.OBJECTS_UNREADABLE,
+                        Severity.BAD,
+                        subject + " only in a backup that cannot be read",
+                        "They return as soon as the metadata services reach it again. The reason: "
+                                + backup.readFailure());
     }
 
     /** Every installation begins on one disk, which is not a fault. With more disks, their owner expects redundancy. */
@@ -525,11 +535,20 @@ final class RedundancyAssessment {
     }
 
     private String adviceForUnreadableObjects() {
-        return drives.missing() > 0
-                ? "Keep the missing disks: the objects return with them. `anvil admin verify` lists the objects."
-                : "No disk is missing, so their shards are damaged or gone. If the damage lies in different stripes, an"
-                        + " object can still be read, and is repaired. `anvil admin verify --contents` lists the objects"
-                        + " that are really lost.";
+        if (drives.missing() > 0) {
+            return "Keep the missing disks: the objects return with them. `anvil admin verify` lists the objects."
+                    + (backup.hasContents()
+                            ? " Clients can still read those that a backup contains. If the disks have died, mount empty"
+                                    + " ones in their place, and the repair fetches these objects from the backup."
+                            : "");
+        }
+        return "No disk is missing, so their shards are damaged or gone. If the damage lies in different stripes, an"
+                + " object can still be read, and is repaired. `anvil admin verify --contents` lists the objects"
+                + " that are really lost."
+                + (backup.hasContents()
+                        ? " No backup has an intact copy of them. If files were missing in its place, bring them back,"
+                                + " and run `anvil backup verify`."
+                        : "");
     }
 
     private String adviceForAbsentDrives() {

@@ -85,7 +85,7 @@ final class BackupRows implements AutoCloseable {
                 remarks.add("locked until " + HumanReadableText.localTime(lockedUntil));
             }
             if (finished && !tested) {
-                remarks.add("it could not be tested by a restore");
+                remarks.add("no test by a restore is recorded");
             }
             return remarks;
         }
@@ -294,11 +294,15 @@ final class BackupRows implements AutoCloseable {
                 where every is distinct from nullif(?::interval, '0') or scheduled > now()""", every.toString(), every.toString());
     }
 
-    /** A backup from the future, after the clock was corrected, does not count. */
+    /**
+     * A backup from the future, after the clock was corrected, does not count. Nor does one of the original count for its
+     * successor, whose first backup locks the original out.
+     */
     Optional<Duration> ageOfNewest(String place, boolean needsContents) throws SQLException {
         return session.rows("""
                 select extract(epoch from now() - started)::bigint from backup
-                where place = ? and finished is not null and started <= now() and (generation is not null or not ?)
+                where place = ? and finished is not null and started <= now()
+                    and (generation > (select succession from catalogue) or not ?)
                 order by number desc limit 1""", (row, _) -> Duration.ofSeconds(row.getLong(1)), place, needsContents).stream()
                 .findFirst();
     }

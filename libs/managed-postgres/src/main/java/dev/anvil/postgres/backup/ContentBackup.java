@@ -168,11 +168,25 @@ final class ContentBackup {
         }
     }
 
-    /** Lets a drill find the extents that its original has moved meanwhile. */
+    /** Lets a drill find the extents that its original has moved meanwhile, and the packs that have arrived late. */
     void follow() throws IOException, SQLException, InterruptedException {
         PlaceFiles files = PlaceFiles.of(place);
         if (hasNewerIndex(files) && load(files, Optional.empty())) {
             compareWithPlace();
+            return;
+        }
+        for (int folder = 0; folder < Pack.FOLDERS; folder++) {
+            List<PackIndex.PackRow> missing = index.missingPacksIn(folder);
+            Map<String, List<StoredFile>> present = missing.isEmpty() ? Map.of() : filesIn(folder);
+            for (PackIndex.PackRow pack : missing) {
+                for (StoredFile file : present.getOrDefault(path(pack), List.of())) {
+                    if (file.bytes() == pack.bytes()) {
+                        index.noteFile(pack.id(), file.version());
+                        index.noteCheck(pack.id(), damagedPositions(index.extentsOf(pack.id())));
+                        index.countDamage();
+                    }
+                }
+            }
         }
     }
 

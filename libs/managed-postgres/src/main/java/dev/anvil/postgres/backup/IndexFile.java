@@ -130,6 +130,7 @@ record IndexFile(BackupPlace place, BackupEncryption encryption, String regional
                 on conflict (name) do update set
                     place = excluded.place, finished = coalesce(backup.finished, excluded.finished),
                     newest_blob = excluded.newest_blob, generation = excluded.generation, losses = '{}',
+                    tested = backup.tested or excluded.tested,
                     uncopied_blobs = excluded.uncopied_blobs, locked_until = excluded.locked_until""".formatted(BACKUP_COLUMNS), place.address());
     }
 }

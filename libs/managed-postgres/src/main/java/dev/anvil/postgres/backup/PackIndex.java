@@ -345,6 +345,10 @@ final class PackIndex {
         return packs(folder, "true");
     }
 
+    List<PackRow> missingPacksIn(int folder) throws SQLException {
+        return packs(folder, "version is null and bytes > 0");
+    }
+
     boolean hasPacks() throws SQLException {
         return session.isTrue("exists (select from pack where " + here + ")");
     }

@@ -377,7 +377,7 @@ class BackupIT {
                     .row();
             rows.forget(row.name());
 
-            assertThat(row.remarks()).contains("it could not be tested by a restore");
+            assertThat(row.remarks()).contains("no test by a restore is recorded");
             assertThat(steps).anyMatch(step -> step.contains("delays vacuum"));
             assertThat(steps.getLast()).contains("cannot be tested", blocked.toString());
             assertThat(backups.resolve(row.name().file())).exists();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param scheduled whether a node creates backups regularly
  * @param hasContents whether it contains the objects, and not only the catalogue
  * @param warning what the last backup or check has found, although it has not failed; empty if nothing
+ * @param readFailure why objects cannot be fetched from the place of a backup; empty if they can
  * @param drill whether the store was started from a backup, and is not the successor of its original yet
  */
 public record LastBackup(
@@ -24,8 +25,9 @@ public record LastBackup(
         boolean scheduled,
         boolean hasContents,
         String warning,
+        String readFailure,
         boolean drill) {
-    public static final LastBackup NONE = new LastBackup(null, "", false, "", false, false, false, "", false);
+    public static final LastBackup NONE = new LastBackup(null, "", false, "", false, false, false, "", "", false);
 
     public boolean needsAttention() {
         return overdue || !failure.isEmpty() || !warning.isEmpty();
