@@ -295,8 +295,8 @@ final class BackupRows implements AutoCloseable {
     }
 
     /**
-     * A backup from the future, after the clock was corrected, does not count. Nor does one of the original count for its
-     * successor, whose first backup locks the original out.
+     * A backup from the future, after the clock was corrected, does not count. Nor does one of the original count for
+     * its successor, whose first backup locks the original out.
      */
     Optional<Duration> ageOfNewest(String place, boolean needsContents) throws SQLException {
         return session.rows("""
