@@ -39,7 +39,7 @@ node_java_options() {
     esac
 
     # The JVM chooses G1, except on the smallest machines. The serial collector needs less processor time, so it is used
-    # where its pauses do no harm: for a small heap, and on two cores unless the node may hold a lease (ADR 73).
+    # where its pauses do no harm: for a small heap, and on two cores unless the node may hold a lease (ADR 27).
     case "$given ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} " in
         *-XX:+Use*"GC "*) ;;
         *-Xmx???m*) echo -XX:+UseSerialGC ;;

@@ -77,7 +77,7 @@ begin
 end $$;
 
 -- The ordinals of versions contain a time (ordinal_of), so their index also finds the versions of a period. The rows
--- for which that time is not `since`, such as late replicas, record their skew (docs/adr/0074-large-catalogues.md).
+-- for which that time is not `since`, such as late replicas, record their skew (ADR 74).
 create or replace function set_skew() returns trigger language plpgsql as $$
 begin
     new.skew := nullif(trunc((new.ordinal >> 20) / 1000::float8 - date_part('epoch', new.since)), 0);

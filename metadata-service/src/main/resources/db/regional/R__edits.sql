@@ -1,5 +1,5 @@
 -- Which authors did what. An edit is what one request, or one change, did to one key. Edits are not stored: they follow
--- from the times at which rows arrived and left (docs/adr/0052-authors-and-undo.md).
+-- from the times at which rows arrived and left (ADR 30).
 
 -- The last p_limit edits (null: all) of a key in (p_after, p_until], the newest first. Kinds are named as in the
 -- message Edit. `modified` is that of the row that arrived, if any. `noncurrent` edits concern only an older version.

@@ -1,5 +1,5 @@
 -- Searches. A page reads a limited number of keys in the order of the index of listings, and compares each object with
--- the filter. It is one statement and takes no lock. docs/adr/0055-searches-scan-pages.md has the reasons.
+-- the filter. It is one statement and takes no lock. ADR 74 has the reasons.
 
 -- The length of the folder of a key that is at most p_depth levels below its first p_skipped characters.
 create or replace function folder_length(p_key text, p_skipped integer, p_depth integer) returns integer

@@ -15,7 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts {@code up --ephemeral} in a new temporary folder, which does not outlive the instance (ADR 58). */
+/** Starts {@code up --ephemeral} in a new temporary folder, which does not outlive the instance (ADR 57). */
 final class EphemeralStart {
     /** Tells a detached instance which folder its launcher has created. */
     static final String FOLDER_PROPERTY = "anvil.ephemeral-folder";

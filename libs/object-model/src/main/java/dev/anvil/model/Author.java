@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The user, role or part of Anvil that made a change. The catalogue stores its {@link #id()} in the rows, so the name
- * outlives the user (docs/adr/0052-authors-and-undo.md).
+ * outlives the user (ADR 30).
  *
  * @param accountId the account of the user or role; empty for anonymous clients and for parts of Anvil
  * @param name the name of the user, or {@code ROLE/SESSION}

@@ -7,7 +7,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 
 /**
- * The time of day at which all periodic work on the disks begins, so that it wakes them only once (ADR 71). Work that
+ * The time of day at which all periodic work on the disks begins, so that it wakes them only once (ADR 76). Work that
  * has begun runs until it is done, and work that has missed its window is due at once. Intervals of less than a day are
  * taken literally.
  */

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Tells what the live blobs have on some drives, for drains and removals. If that concerns many ranges of the census,
- * it reads only a few, and uses the stored counts of the others (ADR 74).
+ * it reads only a few, and uses the stored counts of the others (ADR 37).
  */
 public final class ShardCounter {
     private static final int MAX_DRIVES = 1_000;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** Lets work without a deadline wait until the disks are awake anyway: for a commit, or the daily window (ADR 71). */
+/** Lets work without a deadline wait until the disks are awake anyway: for a commit, or the daily window (ADR 76). */
 @RegionalComponent
 public final class CatalogueActivity {
     private static final Duration IDLE_AFTER = Duration.ofMinutes(10);

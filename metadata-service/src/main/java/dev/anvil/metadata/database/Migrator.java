@@ -26,7 +26,7 @@ import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
- * Runs Flyway on a database that other replicas are using (ADR 77). An attempt has one session, which also holds the
+ * Runs Flyway on a database that other replicas are using (ADR 21). An attempt has one session, which also holds the
  * lock. If its process is killed, the next attempt therefore waits for the statement that the server is still running.
  */
 public final class Migrator {

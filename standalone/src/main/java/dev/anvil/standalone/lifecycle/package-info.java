@@ -1,4 +1,4 @@
-/** The Spring context that starts the parts of an instance in phases, and stops them in reverse (ADR 64). */
+/** The Spring context that starts the parts of an instance in phases, and stops them in reverse (ADR 1). */
 @NullMarked
 package dev.anvil.standalone.lifecycle;
 

@@ -25,7 +25,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Keeps the indexes of drives on an SSD. A drive rebuilds an index that is missing or does not match its segments, so
- * the loss of the SSD costs only time (ADR 71).
+ * the loss of the SSD costs only time (ADR 76).
  *
  * @param root the folder on the SSD, which gets {@code indexes/NODE/DRIVE}
  * @param automatic whether only rotating drives use it

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the content of dead records from the files of a drive. Compaction alone would leave it beside live records
- * for ever. When a pass is complete, no file contains a record that was dead at its beginning (ADR 35).
+ * for ever. When a pass is complete, no file contains a record that was dead at its beginning (ADR 5).
  *
  * <p>A pass overwrites these records with zeros where they are, and removes what reused files contain of their earlier
  * segments. The death of a record is durable before it is overwritten, and footers and deletions are not changed, so a

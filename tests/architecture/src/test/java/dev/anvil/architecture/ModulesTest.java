@@ -69,7 +69,7 @@ class ModulesTest {
                 .should()
                 .dependOnClassesThat(AnvilClasses.in("dev.anvil.postgres.*..")
                         .and(not(nameMatching(".*[.](" + entryPoints + ")([$].*)?"))))
-                .because("only the library knows the order of the steps that keeps the catalogue safe (ADR 63)")
+                .because("only the library knows the order of the steps that keeps the catalogue safe (ADR 36)")
                 .check(AnvilClasses.ALL);
     }
 

@@ -143,7 +143,7 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
         }
     }
 
-    /** Returns the databases to read. A backup that delays vacuum is better than none (ADR 77). */
+    /** Returns the databases to read. A backup that delays vacuum is better than none (ADR 80). */
     private DatabaseUrls copyIfPossible(
             ScratchPostgres scratch, BackupFile.Manifest manifest, Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {

@@ -1,5 +1,5 @@
 /**
- * Creates, checks and restores backups (ADR 38 and 80). {@link dev.anvil.postgres.backup.Backups} is the entry point,
+ * Creates, checks and restores backups (ADR 80). {@link dev.anvil.postgres.backup.Backups} is the entry point,
  * {@code BackupCreator} has the order of the steps, and {@code ContentBackup} explains how the objects are stored.
  */
 @NullMarked

@@ -14,7 +14,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Runs <a href="https://www.postgresql.org/docs/18/app-pgrewind.html">pg_rewind</a> so that its result is like a base
- * backup: it has the log that makes it consistent, and it appears only when it is complete and durable (ADR 75).
+ * backup: it has the log that makes it consistent, and it appears only when it is complete and durable (ADR 39).
  */
 public final class PostgresRewind {
     public static final String PROGRAM = "pg_rewind";

@@ -4,7 +4,7 @@ import dev.anvil.runtime.memory.MachineBudget;
 import java.io.File;
 import java.util.stream.Stream;
 
-/** The settings of a primary that follow its part of the memory and the cores (ADR 73). */
+/** The settings of a primary that follow its part of the memory and the cores (ADR 27). */
 final class ServerSizing {
     private static final long MIN_BUFFERS_MIB = 64;
     private static final int VACUUM_WORKERS = 3;

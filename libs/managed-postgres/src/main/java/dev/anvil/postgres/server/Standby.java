@@ -142,7 +142,7 @@ public final class Standby {
         boolean wroteBuffers = true;
         try {
             // A running restartpoint would delay the first checkpoint. Until that begins, PostgreSQL omits page images
-            // that other standbys need in order to restart from a later checkpoint of the former primary (ADR 75).
+            // that other standbys need in order to restart from a later checkpoint of the former primary (ADR 39).
             session.completeRestartpoint(RESTARTPOINT_TIMEOUT);
         } catch (DataAccessException e) {
             wroteBuffers = false;

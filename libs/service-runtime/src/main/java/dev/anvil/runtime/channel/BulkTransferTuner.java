@@ -12,7 +12,7 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 
-/** Fits a connection between services to messages of the size of a unit, at its first call (ADR 61). */
+/** Fits a connection between services to messages of the size of a unit, at its first call (ADR 78). */
 public final class BulkTransferTuner extends Http2FrameListenerDecorator {
     /** Netty writes 64 KiB at a time by default, so a unit would need many system calls and wake-ups. */
     private static final int MAX_WRITE_BYTES = 512 << 10;

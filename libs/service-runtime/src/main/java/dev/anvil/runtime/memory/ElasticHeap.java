@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shrinks the heap when the process is idle, and enlarges it when load begins (ADR 59). The serial collector changes
+ * Shrinks the heap when the process is idle, and enlarges it when load begins (ADR 27). The serial collector changes
  * the size of its young generation only in a full collection, and an idle process never needs one.
  */
 public final class ElasticHeap {

@@ -1,7 +1,7 @@
 package dev.anvil.runtime.memory;
 
 /**
- * Divides the memory of the machine, of its container or of {@code ANVIL_MEMORY} (ADR 73). The parts are ceilings. The
+ * Divides the memory of the machine, of its container or of {@code ANVIL_MEMORY} (ADR 27). The parts are ceilings. The
  * indexes of the drives get the remainder: in the heap for the lists of segments, and outside for filters and the page
  * cache.
  *
@@ -10,7 +10,7 @@ package dev.anvil.runtime.memory;
  * @param postgresBytes the memory for the buffers and the vacuum of the included PostgreSQL
  */
 public record MachineBudget(long heapBytes, long directBytes, long postgresBytes) {
-    /** Classes, compiled code, stacks and the processes of PostgreSQL (ADR 59). */
+    /** Classes, compiled code, stacks and the processes of PostgreSQL (ADR 27). */
     private static final long FIXED_BYTES = 320 << 20;
 
     /** A core can neither serve more requests nor collect a larger heap in a short pause. */

@@ -6,7 +6,7 @@ import java.lang.management.MemoryPoolMXBean;
 import javax.management.NotificationEmitter;
 
 /**
- * Lets the heap grow beyond its usual size only for live objects, such as those of many requests (ADR 41). The serial
+ * Lets the heap grow beyond its usual size only for live objects, such as those of many requests (ADR 27). The serial
  * collector has no option for this: it fills the whole heap with garbage before its first full collection.
  */
 public final class SoftHeapLimit {

@@ -70,7 +70,7 @@ public enum KnownMetric {
     SHARD_TRANSFERS_TOTAL(GATEWAY, COUNTER, """
             Reads and writes of long shards on other nodes, by `socket` or by `grpc`""", "way"),
     SHARD_SOCKETS_BLOCKED(GATEWAY, GAUGE, """
-            Storage nodes that answer gRPC, but whose [sockets](../adr/0078-sockets-for-long-shards.md) fail"""),
+            Storage nodes that answer gRPC, but whose [sockets](../adr/0078-long-shards-use-sockets.md) fail"""),
     CACHE_LOOKUPS_TOTAL(GATEWAY, COUNTER, """
             Look-ups in the [caches](../operations/settings.md#caches) `credentials`, `roles`, `buckets` and
             `shared` (Redis). `hit`; `miss`: the entry was missing or old; `stale`: an old entry was used,

@@ -50,7 +50,7 @@ public enum KnownSetting {
     ANVIL_KMS_KEYS(SECRETS, "G U", SHARED, "", """
             Names of the keys that clients may use with `aws:kms` (SSE-KMS), separated by commas. If empty, any
             name is valid, and its key is created at the first use ([ADR
-            11](../adr/0011-key-provider-for-sse-kms.md))"""),
+            8](../adr/0008-the-gateway-encrypts-objects.md))"""),
     ANVIL_KMS_DEFAULT_KEY(SECRETS, "G U", SHARED, "`aws/s3`", """
             The key for `aws:kms` requests that do not name one. If set to an empty value, such requests are
             refused"""),
@@ -244,7 +244,7 @@ public enum KnownSetting {
             `ISA_L` and `JAVA` select one, and the start fails if it does not work. The results are
             identical"""),
     ANVIL_SHARD_SOCKETS(GATEWAY, "G W U", LOCAL, "`true`", """
-            Whether long shards use [plain connections](../adr/0078-sockets-for-long-shards.md) to the ports of
+            Whether long shards use [plain connections](../adr/0078-long-shards-use-sockets.md) to the ports of
             the storage nodes, which need less processor time. With `false`, all traffic between the services is
             gRPC"""),
 
@@ -272,7 +272,7 @@ public enum KnownSetting {
     ANVIL_SHARED_CACHE_URL(CACHES, "G U", LOCAL_SECRET, "", """
             Redis, in which gateways share credentials and buckets:
             `redis://[USER:PASSWORD@]HOST:PORT[/DATABASE]`, or `rediss://` for TLS. If empty, each gateway has
-            its own cache only ([ADR 15](../adr/0015-optional-shared-cache.md))"""),
+            its own cache only ([ADR 16](../adr/0016-requests-share-statements-and-lookups.md))"""),
     ANVIL_SHARED_CACHE_FRESH(CACHES, "G U", LOCAL, "`500ms`", """
             The maximum age of an entry in Redis, from `10ms` to `1m`"""),
     ANVIL_SHARED_CACHE_CA(CACHES, "G U", LOCAL, "the authorities that Java trusts", """
@@ -383,7 +383,7 @@ public enum KnownSetting {
             The size of a segment file"""),
     ANVIL_STORAGE_DIRECT_WRITES(DRIVES, "S U", LOCAL, "`true`", """
             Large writes bypass the page cache, if the file system supports it ([ADR
-            17](../adr/0017-direct-io-for-large-writes.md))"""),
+            5](../adr/0005-drives-store-a-log-of-segments.md))"""),
     ANVIL_STORAGE_OPEN_SHARD_LIMIT(DRIVES, "S U", LOCAL, "`1h`", "The age at which an unfinished shard is deleted"),
     ANVIL_STORAGE_SCRUB_EVERY(DRIVES, "S U", LOCAL, "`7d`", """
             The pause between two [scrubs](drives.md#background-work) of a drive. `0`: no scrub"""),
