@@ -4,6 +4,18 @@
  *
  * <p>Each service has a Spring context of its own, is configured by the same variables as in a process of its own, and
  * calls the others by gRPC. They share nothing but the JVM.
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>Only {@code anvil up --ephemeral} omits syncs. It uses and deletes only a folder that it has created, and
+ *       reports that it keeps nothing (FileSystemDriveDirectoryTest, EphemeralIT, EphemeralSettingsTest,
+ *       EphemeralFoldersTest).
+ *   <li>{@code anvil up} creates no empty catalogue in the included PostgreSQL while a drive belongs to one (UpIT).
+ *   <li>Memory, threads, files and tables follow the live data and not the age of the store, with few exceptions
+ *       (docs/development/long-checks.md) (YearsIT).
+ *   <li>Each version opens the data folders and restores the backups of earlier releases (PreviousVersionsIT).
+ * </ul>
  */
 @NullMarked
 package dev.anvil.standalone;

@@ -1,4 +1,13 @@
-/** Commands for instances on this machine, identified by their data folder. */
+/**
+ * Commands for instances on this machine, identified by their data folder.
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>In a cluster, {@code anvil status} answers within five seconds beside a frozen node, even the primary
+ *       (ClusterStatusIT).
+ * </ul>
+ */
 @NullMarked
 package dev.anvil.cli.local;
 

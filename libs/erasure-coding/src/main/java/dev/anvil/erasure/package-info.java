@@ -6,6 +6,12 @@
  * <p>All implementations produce the same bytes, those of ISA-L's {@code gf_gen_cauchy1_matrix} over the polynomial
  * 0x11d. A blob that was written by one implementation is read by another, so the bytes must never change. Arguments
  * are checked before they reach native code.
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>All erasure coders produce the same bytes (ErasureCoderTest).
+ * </ul>
  */
 @NullMarked
 package dev.anvil.erasure;

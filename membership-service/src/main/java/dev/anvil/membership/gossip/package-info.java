@@ -5,6 +5,14 @@
  * clock, so that a test can simulate two hundred peers.
  *
  * <p>This package does not depend on Spring, the network or protobuf types.
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>All peers reach the same view within a time limit: failed nodes are down, and running ones are not
+ *       (ClusterSimulationTest, FailureDetectorTest).
+ *   <li>A large cluster has a bounded number of heartbeats and neighbours per peer (ClusterSimulationTest).
+ * </ul>
  */
 @NullMarked
 package dev.anvil.membership.gossip;

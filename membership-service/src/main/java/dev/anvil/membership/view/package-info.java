@@ -6,6 +6,15 @@
  *
  * <p>This package does not depend on Spring or gRPC. Its input comes from the streams of services ({@code rpc}) and
  * from other peers by gossip ({@code peer}).
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>Announced maintenance holds back only the repairs for its own node, for at most three days, and does not raise
+ *       the reported redundancy (RegistryStateTest, CensusDriverTest, CensusIT, MissingDriveCommandsIT).
+ *   <li>Two running nodes with the same identity, or with the same drive, are refused, and announcements never go back
+ *       in time (RegistryStateTest, FailureDetectorTest, MembershipServiceIT).
+ * </ul>
  */
 @NullMarked
 package dev.anvil.membership.view;

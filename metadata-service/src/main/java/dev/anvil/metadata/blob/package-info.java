@@ -8,6 +8,13 @@
  * shard's id is derived from its blob's id, so the sweep finds out whether a shard is referenced by looking up the
  * blob. Shards with other ids are stored in a separate table, so the answer does not depend on how the writer chose the
  * ids.
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>A summary never hides a missing shard: only ranges that can gain none have a stored one (ScanStoreIT,
+ *       PlacementAuditTest, BackgroundScansIT).
+ * </ul>
  */
 @NullMarked
 package dev.anvil.metadata.blob;

@@ -22,7 +22,7 @@ class LevelsTest {
     /** Besides the benchmarks: one creates the images for the documents, and two need a Kubernetes cluster. */
     private static final Set<String> TOOLS = Set.of("ScreenshotsIT", "PodsIT", "ThreePodsIT");
 
-    private static final Pattern CITED_TEST = Pattern.compile("`(\\w+(?:Test|IT))[`#]");
+    private static final Pattern CITED_TEST = Pattern.compile("\\b[A-Z]\\w+(?:Test|IT)\\b");
     private static final Path ROOT = Checkout.root();
     private static final List<Source> SOURCES = Sources.all().stream()
             .filter(file -> file.toString().contains("/src/test/"))
@@ -91,10 +91,16 @@ class LevelsTest {
 
     @Test
     void testsOfInvariantsExistAndRun() throws IOException {
+        StringBuilder invariants = new StringBuilder(Files.readString(ROOT.resolve("docs/INVARIANTS.md")));
+        for (Path file : Sources.all()) {
+            if (file.endsWith("package-info.java")) {
+                invariants.append(Files.readString(file));
+            }
+        }
         Set<String> cited = CITED_TEST
-                .matcher(Files.readString(ROOT.resolve("docs/INVARIANTS.md")))
+                .matcher(invariants)
                 .results()
-                .map(match -> match.group(1))
+                .map(match -> match.group())
                 .collect(Collectors.toSet());
         List<Source> byHand = testsOf(Level.BY_HAND);
         Set<String> running = SOURCES.stream()
@@ -104,7 +110,7 @@ class LevelsTest {
         assertThat(cited).hasSizeGreaterThan(50);
         assertThat(cited)
                 .filteredOn(name -> !running.contains(name))
-                .as("tests in INVARIANTS.md that no level runs")
+                .as("tests of invariants that no level runs")
                 .isEmpty();
     }
 

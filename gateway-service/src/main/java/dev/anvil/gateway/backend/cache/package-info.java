@@ -5,6 +5,13 @@
  *
  * <p>Other packages read the caches through {@code CredentialLookup}, {@code RoleLookup} and {@code
  * BucketLookup}, and report their own changes to {@code InvalidationListeners}.
+ *
+ * <p>Invariants, with their tests:
+ *
+ * <ul>
+ *   <li>A change of credentials invalidates the caches, including answers that were already on their way
+ *       (RefreshingCacheTest).
+ * </ul>
  */
 @NullMarked
 package dev.anvil.gateway.backend.cache;
