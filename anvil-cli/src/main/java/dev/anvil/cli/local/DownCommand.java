@@ -83,7 +83,7 @@ public final class DownCommand implements Callable<Integer> {
         }
         stop(found);
         System.out.println((found.isEmpty() ? "no running instance" : "stopped") + "; the disk of " + folder
-                + " has failed or is read-only: see docs/operations/disks.md");
+                + " has failed or is read-only: see docs/operations/drives.md");
     }
 
     /** Also ends the training run, which would keep a second instance running and the disk busy. */

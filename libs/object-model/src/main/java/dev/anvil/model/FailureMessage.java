@@ -51,7 +51,7 @@ public final class FailureMessage {
             case InterruptedException _ -> "interrupted";
             case FileSystemException file
             when "Input/output error".equals(file.getReason()) ->
-                of(file) + ". Its disk may have failed: see docs/operations/disks.md";
+                of(file) + ". Its disk may have failed: see docs/operations/drives.md";
             case FileSystemException _, UnknownHostException _ -> of(failure);
             // The messages of commands are complete, and may have several lines.
             default -> hasOwnMessage(failure) ? String.valueOf(failure.getMessage()) : of(failure);

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Takes the store at its word: reads how many disks it claims to survive, destroys that many while clients write,
- * recovers as docs/operations/disks.md says, and reads everything that was ever acknowledged. The seed determines the
+ * recovers as docs/operations/drives.md says, and reads everything that was ever acknowledged. The seed determines the
  * requests and the faults, but not the moment at which a fault meets a request.
  */
 @RunsIn(Level.DISKS)

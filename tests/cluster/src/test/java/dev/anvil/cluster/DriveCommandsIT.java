@@ -36,7 +36,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** Follows docs/operations/drives.md and disks.md with real file systems, without a restart until the last step. */
+/** Follows docs/operations/drives.md with real file systems, without a restart until the last step. */
 @RunsIn(Level.OPERATIONS)
 class DriveCommandsIT {
     private static final String BUCKET = "photos";

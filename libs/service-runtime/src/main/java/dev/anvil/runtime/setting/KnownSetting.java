@@ -426,7 +426,7 @@ public enum KnownSetting {
     ANVIL_REBALANCE_CONCURRENCY(TASKS, "W U", LOCAL, "`8`", "Large blobs that a worker drains or rebalances at a time"),
     ANVIL_DRIVE_ABSENCE(TASKS, "W U", SHARED, "`30m`", """
             How long a drive may be missing or failed before its shards are repaired on other drives. Those of a
-            [replaced drive](disks.md#a-drive) are repaired at once"""),
+            [replaced drive](drives.md#replacing-a-dead-disk) are repaired at once"""),
 
     ANVIL_ALERT_URL(ALERTS, "G U", SHARED_SECRET, "", """
             A webhook or mail server that is [told of problems](alerts.md#receivers-in-settings), besides those
