@@ -56,7 +56,7 @@ import java.util.function.Supplier;
  *       processors, so only a few run at once, and the tenant with the fewest comes first.
  * </ol>
  *
- * <p>The section "Requests" of {@code docs/operations/security.md} has a table of all limits.
+ * <p>The section "Requests" of {@code docs/operations/security.md} has the limits that clients notice.
  *
  * <h2>Where to change what</h2>
  *
