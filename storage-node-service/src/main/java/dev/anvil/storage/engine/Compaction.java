@@ -20,9 +20,31 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Frees the space of dead records. It deletes segments without live records and copies the live records of others to
- * the end of the log. The copies are durable and indexed before the old segment is deleted. An interrupted compaction
- * does no harm: the originals of the copies are dead, so the segment is all the more likely to be chosen again.
+ * Frees the space of dead records. A segment cannot shrink, so its live records are copied to the end of the log, and
+ * the whole file is then dropped. Only the maintenance thread of the {@link Drive} uses this class.
+ *
+ * <ol>
+ *   <li><b>Choose.</b> The victim is the segment with the largest dead share, if that exceeds what
+ *       {@link CompactionThreshold} tolerates. It must be complete and indexed, and no open shard may have units in
+ *       it. If there is none, a fragmented segment is copied shard by shard, so that its reads need fewer seeks.
+ *   <li><b>Copy.</b> Each live record is read and verified without the lock of the drive, and appended with it. The
+ *       copy is an ordinary record: the next group commit points the index at it, which makes the original dead.
+ *   <li><b>Drop.</b> {@link DeadSegments} removes the segments that have no live record left.
+ * </ol>
+ *
+ * <p>These rules keep it safe:
+ *
+ * <ul>
+ *   <li>A shard can be deleted between the read and the append, so its liveness is checked again under the lock. No
+ *       copy may follow the deletion record of its shard in the log.
+ *   <li>A deletion record is copied like any other while some segment still has records of its shard.
+ *   <li>Compaction keeps no state of its own. After an interruption, the originals of the finished copies are dead,
+ *       so the segment is all the more likely to be chosen again.
+ *   <li>A record that cannot be read stays where it is, and keeps its segment. The segment is marked as exhausted, so
+ *       that it is not chosen again and again.
+ *   <li>Copies may use the reserve of the file system, so that a full drive can still free space. Drives that share a
+ *       file system therefore compact one at a time.
+ * </ul>
  */
 final class Compaction {
     private static final long COMMIT_EVERY_BYTES = 8 << 20;

@@ -44,8 +44,38 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A drive and its shards; the entry point of this package. Thread-safe. Buffers passed to a method may be reused when
- * it returns.
+ * A drive and its shards; the entry point of this package, whose comment has the design of the log. Thread-safe.
+ * Buffers passed to a method may be reused when it returns. This class connects the parts and owns their threads.
+ *
+ * <h2>The way of a shard</h2>
+ *
+ * <ol>
+ *   <li>{@link #append} adds its units to the active segment ({@link OpenShards}, {@link RecordAppender}). On a
+ *       rotating disk, {@link RunWriter} first gathers them into long runs. Nothing is durable or readable yet.
+ *   <li>{@link #seal} appends the seal, and returns a future. {@link GroupCommit} syncs the segment for all waiting
+ *       writers, applies their records to the {@link ShardIndex}, and only then completes their futures.
+ *   <li>{@link #read} finds a unit in the index, and verifies its checksum. A corrupt shard enters the
+ *       {@link Quarantine}, where the workers find it for a repair.
+ *   <li>A deletion is a record too, and takes the same way as a seal. {@link Compaction} later frees the space of the
+ *       dead records, and {@link Wiper} overwrites them.
+ * </ol>
+ *
+ * <h2>Threads and locks</h2>
+ *
+ * <p>One lock orders everything that is appended to the log. Reads of units do not take it, and checksums are
+ * computed before it. The superblock has a lock of its own. The drive has five threads, so that slow work of one kind
+ * delays no other: for syncs, for checkpoints of the index, for maintenance (compaction and wiping), for the
+ * preparation of segment files, and for the scrub. Simulations open a drive without them, and call these steps.
+ *
+ * <h2>Failures</h2>
+ *
+ * <p>A disk can hang as well as fail. Calls therefore do their I/O through the {@link DriveIoExecutor}, which keeps
+ * them from blocking other drives, and {@link #status} uses neither the disk nor a lock. While a sync or the
+ * maintenance hangs, new writes are refused as busy.
+ *
+ * <p>A full disk and a bad sector affect only the request that meets them. After any other failed write, the content
+ * of the files is unknown, so {@link DriveHealth} marks the drive as failed, and it writes nothing more. It does not
+ * recover in place: the node closes it and opens it again, which replays the log as after a power failure.
  */
 public final class Drive implements AutoCloseable {
     /** The minimum delay before a scrub, so that it does not compete with the reads after a start. */
@@ -690,7 +720,7 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    /** Otherwise the next start would keep them for the sweep. */
+    /** Deletes the shards that are still open, because the next start would keep them until a sweep. */
     private void discardOpenShards() {
         lock.lock();
         try {

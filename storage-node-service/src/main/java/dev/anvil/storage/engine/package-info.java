@@ -9,7 +9,7 @@
  * deletion is a {@code DELETE} record. The index from shards to records is on disk, and can be rebuilt from the footers
  * of the segments (ADR 66).
  *
- * <p><b>Invariants.</b>
+ * <p><b>Rules of the log.</b>
  * <ul>
  * <li>An acknowledged seal or deletion survives kill -9 and power failures. A write that was not acknowledged may leave
  * an incomplete shard, which is reported as damaged and never as intact.
@@ -24,7 +24,7 @@
  * <li>Effects (seal, deletion, move) reach the index in the order of the log, and only when they are durable.
  * </ul>
  *
- * <p>Invariants, with their tests:
+ * <p>Further invariants, with their tests:
  *
  * <ul>
  *   <li>After a pass of the wiper, no file of a drive has the content of a shard that was deleted before it, also

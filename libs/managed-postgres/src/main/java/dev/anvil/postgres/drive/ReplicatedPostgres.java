@@ -39,13 +39,46 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The included PostgreSQL with its standbys on the drives. PostgreSQL replicates, and makes commits wait. This class
- * only decides which standbys exist and count, in rounds:
+ * The included PostgreSQL with its standbys on the drives (ADR 36). PostgreSQL replicates, and makes commits wait.
+ * This class only decides which standbys exist and count.
+ *
+ * <h2>The problem</h2>
+ *
+ * <p>After the loss of the system disk, {@code anvil recover} has only the drives, and must tell whether the standbys
+ * that it finds have every acknowledged commit. Each drive therefore has a {@link RecoveryRecord}, which promises that
+ * every such commit is on so many of these standbys. Three things have to agree, and they cannot change at once:
+ *
+ * <ul>
+ *   <li>the <em>wanted</em> quorum, which follows from the standbys that are healthy now,
+ *   <li>the <em>setting</em> {@code synchronous_standby_names}, which decides what commits wait for, and
+ *   <li>the <em>record</em> on the drives. A new one is only proposed until enough drives, its witnesses, have it.
+ * </ul>
+ *
+ * <p>The record must be true after a crash at any point. {@link QuorumStep} knows the order of the changes that
+ * ensures this, and has no I/O. This class gives it the facts, and carries out one step in each round:
+ *
  * <pre>
  *   inspect the drives → ask the primary → start or give up standbys → one {@link QuorumStep}
  * </pre>
  *
- * <p>While all drives are on the disk of the primary, a round only checks that this is still so.
+ * <p>A round works from what it observes, so a failed one is simply repeated. While all drives are on the disk of the
+ * primary, there is no record, and a round only checks that this is still so.
+ *
+ * <h2>The start</h2>
+ *
+ * <ol>
+ *   <li>Before the server starts, its record is compared with those on the drives. A primary that is older than its
+ *       copies would overwrite them, so it is refused unless a {@link RestoreMarker} names them.
+ *   <li>{@link #start} runs rounds until the standbys have confirmed the whole log. The start is also refused if a
+ *       standby turns out to be ahead of the primary, or has no replication slot there.
+ *   <li>The services start, and the storage node may create drives. {@link #completeStart} then lets the records take
+ *       the secrets of this start, and allows unused copies to be replaced. Before that, the encryption key could be a
+ *       mistyped one.
+ * </ol>
+ *
+ * <p>Rounds run on the starting thread and on a background task, always under the monitor of this object. Clients never
+ * take that monitor. {@code QuorumStepTest} simulates crashes between the steps, and {@code ReplicatedPostgresIT} uses
+ * real servers.
  */
 public final class ReplicatedPostgres implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPostgres.class);
@@ -81,7 +114,11 @@ public final class ReplicatedPostgres implements AutoCloseable {
     private StandbySettings settings;
     private String address = "";
     private long reportedFreeBytes;
+
+    /** The end of the log when this process first asked the primary. */
     private long startPosition;
+
+    /** The end of the log in the previous round, with which the progress of the standbys is compared. */
     private long earlierPosition;
 
     /** The quorum in the settings file. */
@@ -93,12 +130,21 @@ public final class ReplicatedPostgres implements AutoCloseable {
     /** Each start writes a record, which ends the {@link RestoreMarker} of any other data folder. */
     private boolean startRecorded;
 
+    /** Whether commits already wait for standbys. Only a checkpoint makes PostgreSQL begin with that at once. */
     private boolean commitsWait;
+
     private QuorumStep step = new QuorumStep.AwaitStandbys();
     private Duration stepSince = Duration.ZERO;
+
+    /** Whether enough standbys have all commits from before the present setting. */
     private boolean confirmed;
+
+    /** True until the standbys have been awaited for the first time. */
     private boolean starting = true;
+
+    /** True from {@link #completeStart} on. */
     private boolean secretsAccepted;
+
     private boolean closed;
 
     private ReplicatedPostgres(
@@ -182,7 +228,10 @@ public final class ReplicatedPostgres implements AutoCloseable {
         DurableFile.delete(RestoreMarker.file(folder));
     }
 
-    /** Without them, the missing drives could pass for current in a later recovery. */
+    /**
+     * Refuses a new generation unless enough witnesses of the last record are present. A later recovery from the absent
+     * drives would otherwise take their old record for the current one.
+     */
     private static void requireWitnesses(DataFolder folder, Witnesses witnesses, Set<String> drives) {
         if (!witnesses.acceptSuccessorOn(drives)) {
             throw tooFewDrives(folder, witnesses, "it was restored");

@@ -56,9 +56,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of a node in the catalogue of its cluster. Every node with the role {@code metadata} has a local port that
- * leads to the primary, and may be chosen as a member. This class runs the three loops of {@link Failover}, each on a
- * thread of its own, so that neither a disk nor Raft can delay the renewal of a lease.
+ * The part of a node in the catalogue of its cluster (ADR 39). Every node with the role {@code metadata} has a local
+ * port that leads to the primary, and may be chosen as a member, which runs a PostgreSQL server.
+ *
+ * <p>All decisions are in {@link Failover}, a state machine without I/O whose comment has the rules. This class is its
+ * connection to the world: it asks for the next action, carries it out, and reports the result. A rule therefore
+ * belongs in {@code Failover}, where the simulation and the model cover it, and not here.
+ *
+ * <h2>The loops</h2>
+ *
+ * <p>Each loop has its own thread, so that neither a disk nor Raft can delay the renewal of a lease.
+ *
+ * <ul>
+ *   <li>{@code calls} exchanges a {@link MemberStatus} with the other nodes, at most one call for each address at a
+ *       time. These calls renew the lease, spread the roster and reveal failures.
+ *   <li>{@code steps} carries out one {@link FailoverStep} at a time on the local server ({@link MemberServer}). A step
+ *       can take hours, as a copy does. A failed one is reported to {@code Failover}, which chooses again.
+ *   <li>{@code proposals} lets Raft store the roster that {@code Failover} proposes ({@link MemberVoter}).
+ *   <li>{@code revisions} raises the durable counter by which other members notice that this one was rolled back.
+ * </ul>
+ *
+ * <p>The loops pause for half a second, or much less while a change is under way, and wake each other when they have
+ * news. They share no lock except within {@code Failover}.
+ *
+ * <h2>The ports</h2>
+ *
+ * <p>The services connect to the port {@code sessions}, and the local standby replicates from {@code upstream}.
+ * {@link PrimaryConnections} forwards both to the present primary. The number of the first port never changes, so the
+ * URLs of the databases stay valid: a single member's server listens there itself, and hands the port to this class
+ * when the cluster gets its third node.
+ *
+ * <h2>Identity</h2>
+ *
+ * <p>A node that leaves the roster, or becomes the single member again, continues under a new id, because it has given
+ * up the data and the votes for which the old one stood. The field {@code failover} is then replaced. Methods read it
+ * once into {@code current}, so that a result never reaches another state machine than the one that asked for it.
  */
 public final class CatalogueNode implements FailoverGrpcService.Handler, PrimaryWait, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CatalogueNode.class);
