@@ -22,7 +22,7 @@ class LevelsTest {
     /** Besides the benchmarks: one creates the images for the documents, and two need a Kubernetes cluster. */
     private static final Set<String> TOOLS = Set.of("ScreenshotsIT", "PodsIT", "ThreePodsIT");
 
-    private static final Pattern CITED_TEST = Pattern.compile("\\b[A-Z]\\w+(?:Test|IT)\\b");
+    private static final Pattern CITED_TEST = Pattern.compile("\\b[A-Z]\\w*[a-z]\\w*(?:Test|IT)\\b");
     private static final Path ROOT = Checkout.root();
     private static final List<Source> SOURCES = Sources.all().stream()
             .filter(file -> file.toString().contains("/src/test/"))
