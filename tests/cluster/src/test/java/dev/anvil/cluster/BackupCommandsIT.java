@@ -97,7 +97,7 @@ class BackupCommandsIT {
                         .output())
                 .contains(" up --data " + fresh);
 
-        try (Instance up = Instance.up(fresh, Map.of());
+        try (Instance up = Instance.up(fresh, Map.of("ANVIL_BACKUP_CATALOGUE_ONLY", "true"));
                 S3Client s3 = up.client()) {
             for (String secret : List.of("AWS_SECRET_ACCESS_KEY", "JWT_SECRET", "ANVIL_CLUSTER_SECRET")) {
                 assertThat(up.value(secret)).isEqualTo(before.get(secret));
