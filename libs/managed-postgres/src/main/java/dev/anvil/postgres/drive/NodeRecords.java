@@ -33,7 +33,7 @@ public final class NodeRecords {
     private final Map<Path, DriveInspector> inspectors = new HashMap<>();
 
     /** The drives that should have the record, also if they have failed since. */
-    private final Set<DriveInspector> keepers = new HashSet<>();
+    private final Set<DriveInspector> ownDrives = new HashSet<>();
 
     /** @param timeout for each access to the drives */
     public NodeRecords(DatabaseOptions options, DatabaseSecrets secrets, Duration timeout) {
@@ -59,18 +59,18 @@ public final class NodeRecords {
                 .map(folder -> inspectors.computeIfAbsent(
                         folder, _ -> new DriveInspector(folder, options.driveAccess(), MemberPostgres::killAny)))
                 .toList();
-        keepers.retainAll(drives);
+        ownDrives.retainAll(drives);
         boolean answered = !inspect(drives, Optional.empty(), false).isEmpty();
-        List<Findings> places = findKeepers(drives);
-        if (!places.isEmpty()) {
+        List<Findings> findings = findOwnDrives(drives);
+        if (!findings.isEmpty()) {
             new PrimaryRecords(new PostgresFolder(options.folder().postgres())).forget();
-            Optional<RecoveryRecord> wanted = Optional.of(wantedRecord(places));
-            if (inspect(keepers, wanted, deleteCopies).stream()
+            Optional<RecoveryRecord> wanted = Optional.of(wantedRecord(findings));
+            if (inspect(ownDrives, wanted, deleteCopies).stream()
                     .anyMatch(drive -> drive.record().equals(wanted))) {
                 return;
             }
         }
-        if (!keepers.isEmpty() || (!answered && options.expectsDrives())) {
+        if (!ownDrives.isEmpty() || (!answered && options.expectsDrives())) {
             throw new IOException("no drive of " + options.nodeName() + " has stored its secrets and settings, so a"
                     + " recovery needs the earlier key: repair or remove the drives " + folders);
         }
@@ -87,30 +87,30 @@ public final class NodeRecords {
     }
 
     /** Returns the drives of this node that have a record, or that would outlive the data folder. */
-    private List<Findings> findKeepers(List<DriveInspector> drives) throws IOException {
+    private List<Findings> findOwnDrives(List<DriveInspector> drives) throws IOException {
         Disk own = options.driveAccess().diskOf(options.folder().root());
         // Like the storage node, this node is that of its first drive.
         Optional<String> self = drives.stream()
                 .flatMap(drive -> drive.findings().stream())
                 .map(Findings::node)
                 .findFirst();
-        List<Findings> places = new ArrayList<>();
+        List<Findings> findings = new ArrayList<>();
         for (DriveInspector drive : drives) {
             drive.findings()
                     .filter(found -> self.equals(Optional.of(found.node())))
                     .filter(found -> found.record().isPresent() || !found.disk().overlaps(own))
                     .ifPresent(found -> {
-                        keepers.add(drive);
-                        places.add(found);
+                        ownDrives.add(drive);
+                        findings.add(found);
                     });
         }
-        return places;
+        return findings;
     }
 
-    private RecoveryRecord wantedRecord(List<Findings> places) throws IOException {
+    private RecoveryRecord wantedRecord(List<Findings> findings) throws IOException {
         String key = secrets.encryptionKey();
         Optional<RecoveryRecord> last =
-                places.stream().flatMap(place -> place.record().stream()).max(RecoveryRecord.OLDEST_FIRST);
+                findings.stream().flatMap(drive -> drive.record().stream()).max(RecoveryRecord.OLDEST_FIRST);
         Optional<InstanceFiles> earlier = last.flatMap(record -> InstanceFiles.decrypt(record.files(), key));
         InstanceFiles present =
                 InstanceFiles.read(options.folder(), secrets).over(InstanceFiles.readMembers(options.folder()));
@@ -118,6 +118,6 @@ public final class NodeRecords {
         long generation = Math.max(last.map(RecoveryRecord::generation).orElse(0L) + 1, System.currentTimeMillis());
         return last.filter(record -> !record.describesCopies() && earlier.equals(Optional.of(files)))
                 .orElseGet(() ->
-                        RecoveryRecord.withoutCatalogue(places.getFirst().node(), generation, files.encrypt(key)));
+                        RecoveryRecord.withoutCatalogue(findings.getFirst().node(), generation, files.encrypt(key)));
     }
 }

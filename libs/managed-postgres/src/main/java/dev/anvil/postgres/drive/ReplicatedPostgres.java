@@ -1,10 +1,6 @@
 package dev.anvil.postgres.drive;
 
-import dev.anvil.datafolder.DataFolder;
-import dev.anvil.datafolder.InvokedCommandName;
-import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.CommandFailure;
-import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
@@ -14,29 +10,22 @@ import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresFolder;
 import dev.anvil.postgres.server.PostgresTools;
-import dev.anvil.postgres.server.StandbySettings;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.springframework.dao.DataAccessException;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The included PostgreSQL with its standbys on the drives (ADR 36). PostgreSQL replicates, and makes commits wait.
@@ -55,7 +44,8 @@ import tools.jackson.databind.node.ObjectNode;
  * </ul>
  *
  * <p>The record must be true after a crash at any point. {@link QuorumStep} knows the order of the changes that
- * ensures this, and has no I/O. This class gives it the facts, and carries out one step in each round:
+ * ensures this, and {@link QuorumChange} how far they have come. Neither has any I/O. This class gives them the facts,
+ * and carries out one step in each round:
  *
  * <pre>
  *   inspect the drives → ask the primary → start or give up standbys → one {@link QuorumStep}
@@ -66,9 +56,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <h2>The start</h2>
  *
+ * <p>Each {@link Phase} follows the one before it, except that any of them may end with {@code CLOSED}.
+ *
  * <ol>
- *   <li>Before the server starts, its record is compared with those on the drives. A primary that is older than its
- *       copies would overwrite them, so it is refused unless a {@link RestoreMarker} names them.
+ *   <li>{@link StartCheck} compares the record of the primary with those on the drives. A primary that is older than
+ *       its copies would overwrite them, so it is refused unless a {@link RestoreMarker} names them.
  *   <li>{@link #start} runs rounds until the standbys have confirmed the whole log. The start is also refused if a
  *       standby turns out to be ahead of the primary, or has no replication slot there.
  *   <li>The services start, and the storage node may create drives. {@link #completeStart} then lets the records take
@@ -86,66 +78,35 @@ public final class ReplicatedPostgres implements AutoCloseable {
     private static final Duration INTERVAL_IN_CHANGE = Duration.ofMillis(100);
     private static final Duration INTERVAL_ON_ONE_DISK = Duration.ofSeconds(15);
     private static final Duration INSPECTION_TIMEOUT = Duration.ofMillis(500);
-    private static final Duration FIRST_INSPECTION_TIMEOUT = Duration.ofSeconds(30);
 
     /** A large catalogue takes hours to copy. The start then continues, and the status shows what is missing. */
     private static final Duration MAX_WAIT_FOR_NEEDED_COPY = Duration.ofMinutes(2);
 
     private static final Duration MAX_WAIT_FOR_SPARE_COPY = Duration.ofSeconds(20);
 
-    /** After this time, a step that does not take effect is reported. */
-    private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
-
-    /** Each change of the free space in {@code anvil.location} makes all sessions read the settings. */
-    private static final int SPACE_STEPS = 200;
+    private enum Phase {
+        /** No service uses the catalogue yet, so a standby that contradicts the primary refuses the start. */
+        AWAITING_STANDBYS,
+        /** The services are starting. The encryption key may be a mistyped one, so the records keep their secrets. */
+        AWAITING_SERVICES,
+        RUNNING,
+        CLOSED
+    }
 
     private final DatabaseOptions options;
     private final DatabaseSecrets secrets;
     private final EmbeddedPostgres server;
     private final LocalServer primary;
-    private final FileStore primaryStore;
     private final PrimaryRecords records;
     private final StandbyDrives drives;
     private final long startNanos = System.nanoTime();
     private final BackgroundTask task = new BackgroundTask("catalogue-standbys", this::runRound);
 
-    // The following fields are guarded by this.
-    private @Nullable ControlSession session;
-    private StandbySettings settings;
-    private String address = "";
-    private long reportedFreeBytes;
-
-    /** The end of the log when this process first asked the primary. */
-    private long startPosition;
-
-    /** The end of the log in the previous round, with which the progress of the standbys is compared. */
-    private long earlierPosition;
-
-    /** The quorum in the settings file. */
-    private Quorum setting;
-
-    /** The end of the log when the setting had taken effect. */
-    private OptionalLong settingPosition = OptionalLong.empty();
-
-    /** Each start writes a record, which ends the {@link RestoreMarker} of any other data folder. */
-    private boolean startRecorded;
-
-    /** Whether commits already wait for standbys. Only a checkpoint makes PostgreSQL begin with that at once. */
-    private boolean commitsWait;
-
-    private QuorumStep step = new QuorumStep.AwaitStandbys();
-    private Duration stepSince = Duration.ZERO;
-
-    /** Whether enough standbys have all commits from before the present setting. */
-    private boolean confirmed;
-
-    /** True until the standbys have been awaited for the first time. */
-    private boolean starting = true;
-
-    /** True from {@link #completeStart} on. */
-    private boolean secretsAccepted;
-
-    private boolean closed;
+    // The following fields and their content are guarded by this, like the records and the drives.
+    private final PrimarySession session;
+    private final PrimarySettings settings;
+    private final QuorumChange quorum;
+    private Phase phase = Phase.AWAITING_STANDBYS;
 
     private ReplicatedPostgres(
             DatabaseOptions options,
@@ -158,14 +119,13 @@ public final class ReplicatedPostgres implements AutoCloseable {
         this.secrets = secrets;
         this.records = records;
         this.drives = drives;
-        this.primaryStore = Files.getFileStore(options.folder().postgres());
-        this.setting = QuorumStep.atStart(records.recorded(), records.proposed());
-        this.commitsWait = setting.confirmations() > 0;
-        this.settings = currentSettings();
+        this.quorum = new QuorumChange(records.recorded(), records.proposed());
+        this.settings = new PrimarySettings(options, drives, quorum.setting());
         String password = secrets.postgresPassword();
         this.server = EmbeddedPostgres.start(
-                options.folder().postgres(), password, options.environment(), progress, settings);
+                options.folder().postgres(), password, options.environment(), progress, settings.current());
         this.primary = new LocalServer(server.port(), password);
+        this.session = new PrimarySession(primary);
     }
 
     /** Returns when the standbys have confirmed all commits that the primary has, so that no answer rests on others. */
@@ -175,11 +135,12 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 new PostgresFolder(Files.createDirectories(options.folder().postgres()));
         PrimaryRecords records = new PrimaryRecords(folder);
         StandbyDrives drives = new StandbyDrives(options, secrets, PostgresTools.of(folder, options.environment()));
-        drives.inspect(Optional.empty(), false, FIRST_INSPECTION_TIMEOUT);
-        compareWithDrives(options.folder(), records, drives);
+        drives.inspect(Optional.empty(), false, StandbyDrives.FIRST_INSPECTION_TIMEOUT);
+        StartCheck.run(options.folder(), records, drives);
         ReplicatedPostgres postgres = new ReplicatedPostgres(options, secrets, records, drives, progress);
         try {
             postgres.awaitStandbys(progress);
+            postgres.advanceTo(Phase.AWAITING_SERVICES);
         } catch (IOException | InterruptedException | RuntimeException e) {
             // Interrupted I/O leaves the flag set, which would end the wait for the servers.
             boolean _ = Thread.interrupted();
@@ -188,72 +149,6 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
         postgres.task.start();
         return postgres;
-    }
-
-    /** The copies must not be overwritten with an older catalogue, unless the operator has restored it. */
-    private static void compareWithDrives(DataFolder folder, PrimaryRecords records, StandbyDrives drives)
-            throws IOException, InterruptedException {
-        Optional<RecoveryRecord> onDrives = drives.newestRecord();
-        Optional<RestoreMarker> marker = RestoreMarker.read(folder);
-        Optional<RecoveryRecord> own = records.newest();
-        long ownGeneration = own.map(RecoveryRecord::generation).orElse(0L);
-        boolean outdated = false;
-        if (onDrives.isPresent()) {
-            RecoveryRecord found = onDrives.get();
-            outdated = own.isEmpty() || !own.get().node().equals(found.node()) || found.isNewerThan(own.get());
-            // An interrupted start may have begun a generation that no drive has seen, and that only looks newer.
-            boolean unknown = outdated || (marker.isPresent() && found.generation() != ownGeneration);
-            if (unknown && marker.filter(decision -> decision.names(found)).isEmpty()) {
-                if (!found.describesCopies()) {
-                    throw olderThanMembers(folder);
-                }
-                if (drives.haveCopies() || !found.quorum().standbys().isEmpty()) {
-                    throw olderThanCopies(folder);
-                }
-            }
-        }
-        Optional<RecoveryRecord> known = onDrives.or(() -> own);
-        if (known.isPresent() && (outdated || marker.isPresent())) {
-            RecoveryRecord last = known.get();
-            Witnesses witnesses = Witnesses.NONE;
-            if (marker.filter(RestoreMarker::needsWitnesses).isPresent()) {
-                witnesses = outdated ? last.witnesses() : records.witnesses();
-            }
-            requireWitnesses(folder, witnesses, drives.ids());
-            // The new record keeps the witnesses, so that a repeated start needs them too.
-            records.beginGeneration(last.node(), Math.max(last.generation(), ownGeneration), witnesses, last.files());
-            drives.inspect(records.newest(), false, FIRST_INSPECTION_TIMEOUT);
-            requireWitnesses(folder, witnesses, drives.having(records.newest().orElseThrow()));
-        }
-        DurableFile.delete(RestoreMarker.file(folder));
-    }
-
-    /**
-     * Refuses a new generation unless enough witnesses of the last record are present. A later recovery from the absent
-     * drives would otherwise take their old record for the current one.
-     */
-    private static void requireWitnesses(DataFolder folder, Witnesses witnesses, Set<String> drives) {
-        if (!witnesses.acceptSuccessorOn(drives)) {
-            throw tooFewDrives(folder, witnesses, "it was restored");
-        }
-    }
-
-    private static CommandFailure olderThanMembers(DataFolder folder) {
-        return new CommandFailure("""
-                the catalogue in %1$s is outdated: the drives show that the current one is on other nodes.
-                  - `%2$s recover --replace --data %3$s` sets it aside, so that this node uses theirs.
-                  - If all members are lost for good, `%2$s recover --discard-copies --data %3$s` keeps it. \
-                Everything that was written after it is then lost\
-                """.formatted(folder.postgres(), InvokedCommandName.asTyped(), folder));
-    }
-
-    private static CommandFailure olderThanCopies(DataFolder folder) {
-        return new CommandFailure("""
-                the catalogue in %1$s is older than its copies on the drives, or belongs to other drives.
-                  - `%2$s recover --replace --data %3$s` replaces it by the newest copy.
-                  - If you have put it there on purpose, `%2$s recover --discard-copies --data %3$s` keeps it. \
-                Everything that was written after it is then lost\
-                """.formatted(folder.postgres(), InvokedCommandName.asTyped(), folder));
     }
 
     /**
@@ -271,7 +166,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
         Files.createDirectories(folder.root());
         StandbyDrives drives = new StandbyDrives(options, secrets, PostgresTools.of(folder, options.environment()));
-        drives.inspect(Optional.empty(), false, FIRST_INSPECTION_TIMEOUT);
+        drives.inspect(Optional.empty(), false, StandbyDrives.FIRST_INSPECTION_TIMEOUT);
         // The data folder may be a new one, after a backup was restored to the other server.
         boolean newFolder = records.newest().isEmpty();
         Optional<RecoveryRecord> last = records.newest()
@@ -287,13 +182,13 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 // A catalogue in this folder must not pass for the origin of the copies.
                 records.forget();
             }
-            drives.inspect(withdrawn, false, FIRST_INSPECTION_TIMEOUT);
+            drives.inspect(withdrawn, false, StandbyDrives.FIRST_INSPECTION_TIMEOUT);
         }
     }
 
     /** Tells the cluster which node has this server, so that the node is not removed. */
     public synchronized void announce(String nodeAddress) throws IOException, InterruptedException {
-        address = nodeAddress;
+        settings.setAddress(nodeAddress);
         writeSettings();
     }
 
@@ -312,12 +207,16 @@ public final class ReplicatedPostgres implements AutoCloseable {
      * @return whether the drives can be used for a recovery
      */
     public boolean completeStart(Consumer<String> progress) throws IOException, InterruptedException {
-        synchronized (this) {
-            secretsAccepted = true;
-        }
+        advanceTo(Phase.RUNNING);
         awaitStandbys(progress);
         synchronized (this) {
             return records.newest().isPresent();
+        }
+    }
+
+    private synchronized void advanceTo(Phase later) {
+        if (later.compareTo(phase) > 0) {
+            phase = later;
         }
     }
 
@@ -327,17 +226,17 @@ public final class ReplicatedPostgres implements AutoCloseable {
         while (true) {
             synchronized (this) {
                 round();
-                if (closed || isReady(now().minus(began))) {
-                    starting = false;
+                if (phase == Phase.CLOSED || isReady(now().minus(began))) {
                     return;
                 }
                 if (!announced
-                        && (starting || !drives.active().stream().allMatch(this::isRecorded))
+                        && (phase == Phase.AWAITING_STANDBYS
+                                || !drives.active().stream().allMatch(this::isRecorded))
                         && !drives.active().isEmpty()) {
                     announced = true;
                     progress.accept("copies of the catalogue on "
                             + drives.active().stream()
-                                    .map(standby -> standby.place()
+                                    .map(standby -> standby.drive()
                                             .realFolder()
                                             .getFileName()
                                             .toString())
@@ -350,7 +249,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
 
     /** Returns when all drives that work have the present secrets. Fails if none works. */
     public void awaitRecord() throws IOException, InterruptedException {
-        Duration deadline = now().plus(STEP_TIMEOUT);
+        Duration deadline = now().plus(QuorumChange.STEP_TIMEOUT);
         while (!recordFiles()) {
             if (now().compareTo(deadline) > 0) {
                 throw new IOException("the drives have not stored the secrets in time: see `anvil status`");
@@ -360,6 +259,9 @@ public final class ReplicatedPostgres implements AutoCloseable {
     }
 
     private synchronized boolean recordFiles() throws IOException, InterruptedException {
+        if (phase == Phase.CLOSED) {
+            throw new IOException("the drives have not stored the secrets, because PostgreSQL has stopped");
+        }
         round();
         Optional<RecoveryRecord> record = records.newest();
         return record.isEmpty()
@@ -374,14 +276,15 @@ public final class ReplicatedPostgres implements AutoCloseable {
         if (record.isEmpty()) {
             return !drives.areBusy();
         }
-        Duration maxWait =
-                setting.confirmations() < Quorum.MAX_CONFIRMATIONS ? MAX_WAIT_FOR_NEEDED_COPY : MAX_WAIT_FOR_SPARE_COPY;
+        Duration maxWait = quorum.setting().confirmations() < Quorum.MAX_CONFIRMATIONS
+                ? MAX_WAIT_FOR_NEEDED_COPY
+                : MAX_WAIT_FOR_SPARE_COPY;
         boolean complete = drives.expected().stream()
                 .allMatch(standby -> (isRecorded(standby) && standby.health().isCaughtUp())
                         || now().minus(standby.since()).compareTo(maxWait) > 0);
         // Copies that keep failing, as those of a damaged primary do, are begun on one drive after the other.
-        return confirmed
-                && (isOverdue() || (step instanceof QuorumStep.Done && drives.allHave(record.get())))
+        return quorum.isConfirmed()
+                && (quorum.isOverdue(now()) || (quorum.isDone() && drives.allHave(record.get())))
                 && (complete || waited.compareTo(MAX_WAIT_FOR_NEEDED_COPY) > 0);
     }
 
@@ -397,28 +300,25 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
         if (records.newest().isEmpty()) {
             // During the first start, the drives are about to appear.
-            return secretsAccepted ? INTERVAL_ON_ONE_DISK : INTERVAL;
+            return phase == Phase.RUNNING ? INTERVAL_ON_ONE_DISK : INTERVAL;
         }
-        return step instanceof QuorumStep.Done || isOverdue() ? INTERVAL : INTERVAL_IN_CHANGE;
+        return quorum.isDone() || quorum.isOverdue(now()) ? INTERVAL : INTERVAL_IN_CHANGE;
     }
 
     private void round() throws IOException, InterruptedException {
-        if (closed) {
+        if (phase == Phase.CLOSED) {
             return;
         }
         // An unused copy is better than none, so it stays until a current one exists.
-        drives.inspect(
-                records.newest(),
-                secretsAccepted && step instanceof QuorumStep.Done && setting.confirmations() > 0,
-                INSPECTION_TIMEOUT);
+        drives.inspect(records.newest(), isSettled() && quorum.commitsWait(), INSPECTION_TIMEOUT);
         beginWithNewDrives();
         Optional<RecoveryRecord> record = records.newest();
         if (record.isPresent()) {
             records.noteWrittenTo(drives.having(record.get()));
             try {
-                supervise(record.get(), session());
+                supervise(record.get(), session.open(this::excuseStandbys));
             } catch (SQLException | DataAccessException e) {
-                closeSession();
+                session.close();
                 throw new IOException("cannot ask PostgreSQL about its standbys: " + FailureMessage.of(e), e);
             }
         }
@@ -428,7 +328,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     /** Creates the first record when a second disk appears, and a new one if all drives were replaced. */
     private void beginWithNewDrives() throws IOException {
         Optional<RecoveryRecord> own = records.newest();
-        if (secretsAccepted
+        if (phase == Phase.RUNNING
                 && drives.wantedStandbys() > 0
                 && drives.newestRecord().isEmpty()
                 && !own.map(RecoveryRecord::node).equals(drives.node())
@@ -442,137 +342,143 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    private void supervise(RecoveryRecord record, ControlSession primarySession)
-            throws IOException, InterruptedException {
-        if (starting
-                && !primarySession.allSlots().containsAll(records.recorded().standbys())) {
+    private boolean isSettled() {
+        return phase == Phase.RUNNING && quorum.isDone();
+    }
+
+    /** The standbys could make no progress while the primary was down. */
+    private void excuseStandbys() {
+        drives.active().forEach(standby -> standby.health().excuse(now()));
+    }
+
+    private void supervise(RecoveryRecord record, ControlSession control) throws IOException, InterruptedException {
+        if (phase == Phase.AWAITING_STANDBYS
+                && !control.allSlots().containsAll(records.recorded().standbys())) {
             // The slots of recorded standbys are never dropped, so this is not the data from which they were copied.
-            throw olderThanCopies(options.folder());
+            throw StartCheck.olderThanCopies(options.folder());
         }
-        Map<String, ControlSession.Progress> reported = observe(primarySession);
-        drives.maintain(record, primarySession, primary, startPosition, now());
-        Quorum wanted = Quorum.of(drives.expected().stream()
-                .filter(standby ->
-                        (standby.server().isActive() && standby.health().isCaughtUp())
-                                || (setting.standbys().contains(standby.name())
-                                        && standby.health().isWorthWaitingFor(now())))
-                .map(StandbyDrive.Copy::name)
-                .collect(Collectors.toSet()));
-        if (starting
+        Map<String, Long> flushed = observeStandbys(control);
+        drives.maintain(record, control, primary, session.startPosition(), now());
+        if (phase == Phase.AWAITING_STANDBYS
                 && drives.all().stream().anyMatch(standby -> standby.server().state() == DriveServer.State.AHEAD)) {
             // Later starts must be refused too, even if the drive with this copy is away.
             records.forget();
-            throw olderThanCopies(options.folder());
+            throw StartCheck.olderThanCopies(options.folder());
         }
-        Set<String> upToDate = reported.entrySet().stream()
-                .filter(standby -> standby.getValue().flushed() >= settingPosition.orElse(Long.MAX_VALUE))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        Optional<Quorum> configured = Optional.of(setting).filter(_ -> settingPosition.isPresent());
-        confirmed = configured.isPresent() && setting.isReachedBy(upToDate);
-        QuorumStep next = QuorumStep.next(wanted, records.recorded(), records.proposed(), configured, upToDate);
-        if (next instanceof QuorumStep.Done
-                && !(startRecorded
-                        && record.witnesses().equals(drives.witnessesFor(wanted))
-                        && record.files().equals(files()))) {
-            next = new QuorumStep.WriteRecord(wanted);
-        }
-        take(next, primarySession);
-        if (secretsAccepted && step instanceof QuorumStep.Done && setting.confirmations() == 0) {
-            drives.replaceUnusedCopy(record, primarySession, primary, now());
+        Quorum wanted = wantedQuorum();
+        boolean recordIsCurrent = record.witnesses().equals(drives.witnessesFor(wanted))
+                && record.files().equals(files());
+        Quorum before = quorum.setting();
+
+        QuorumStep step = quorum.next(
+                new QuorumChange.Observation(wanted, records.recorded(), records.proposed(), recordIsCurrent, flushed),
+                now());
+
+        logChange(before, quorum.setting());
+        take(step, control);
+        dropUnusedSlots(control);
+        if (isSettled() && !quorum.commitsWait()) {
+            drives.replaceUnusedCopy(record, control, primary, now());
         }
     }
 
-    private Map<String, ControlSession.Progress> observe(ControlSession primarySession) {
-        Map<String, ControlSession.Progress> reported = primarySession.standbys();
+    /** Updates the health of the standbys, and returns the durable end of the log on each connected one. */
+    private Map<String, Long> observeStandbys(ControlSession control) {
+        Map<String, ControlSession.Progress> reported = control.standbys();
         for (StandbyDrive.Copy standby : drives.all()) {
-            standby.health().observe(Optional.ofNullable(reported.get(standby.name())), earlierPosition, now());
+            standby.health()
+                    .observe(Optional.ofNullable(reported.get(standby.name())), session.earlierPosition(), now());
             // A replay after a crash may take minutes. The start waits for it, but commits of clients do not.
             boolean preparing = standby.server().isActive() && standby.server().state() != DriveServer.State.RUNNING;
-            if (preparing && (starting || !setting.standbys().contains(standby.name()))) {
+            if (preparing && (phase == Phase.AWAITING_STANDBYS || !isInQuorum(standby))) {
                 standby.health().excuse(now());
             }
         }
-        earlierPosition = primarySession.flushed();
-        return reported;
+        session.endRound(control.flushed());
+        return reported.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, standby -> standby.getValue().flushed()));
     }
 
-    private void take(QuorumStep next, ControlSession primarySession) throws IOException, InterruptedException {
-        if (!next.equals(step)) {
-            step = next;
-            stepSince = now();
+    /** A standby enters the quorum when it has caught up, and leaves it only after a timeout. */
+    private Quorum wantedQuorum() {
+        return Quorum.of(drives.expected().stream()
+                .filter(standby ->
+                        (standby.server().isActive() && standby.health().isCaughtUp())
+                                || (isInQuorum(standby) && standby.health().isWorthWaitingFor(now())))
+                .map(StandbyDrive.Copy::name)
+                .collect(Collectors.toSet()));
+    }
+
+    private boolean isInQuorum(StandbyDrive.Copy standby) {
+        return quorum.setting().standbys().contains(standby.name());
+    }
+
+    private static void logChange(Quorum before, Quorum after) {
+        if (!after.equals(before)) {
+            LOG.atLevel(after.confirmations() < before.confirmations() ? Level.WARN : Level.INFO)
+                    .log(
+                            "The quorum of the catalogue changes: commits wait for {} of {} copies",
+                            after.confirmations(),
+                            after.standbys().size());
         }
-        switch (next) {
-            case QuorumStep.WriteRecord(Quorum quorum) -> {
-                records.propose(quorum, drives.witnessesFor(quorum), files());
-                startRecorded = true;
+    }
+
+    private void take(QuorumStep step, ControlSession control) throws IOException, InterruptedException {
+        switch (step) {
+            case QuorumStep.WriteRecord(Quorum promised) -> {
+                records.propose(promised, drives.witnessesFor(promised), files());
+                quorum.recordProposed();
             }
-            case QuorumStep.Configure(Quorum quorum) -> configure(quorum, primarySession);
+            case QuorumStep.Configure _ -> configure(control);
             case QuorumStep.AwaitDrives _ -> {
-                if (isOverdue() && !confirmed) {
-                    throw tooFewDrives(options.folder(), records.witnesses(), "its copies are unavailable");
+                if (quorum.isOverdue(now()) && !quorum.isConfirmed()) {
+                    throw StartCheck.tooFewDrives(options.folder(), records.witnesses(), "its copies are unavailable");
                 }
             }
             case QuorumStep.AwaitStandbys _, QuorumStep.Done _ -> {}
         }
-        Set<String> needed = new HashSet<>(records.recorded().standbys());
-        needed.addAll(records.proposed().orElse(Quorum.NONE).standbys());
-        needed.addAll(setting.standbys());
-        drives.active().forEach(standby -> needed.add(standby.name()));
-        primarySession.dropSlotsExcept(StandbyName.PREFIX, needed);
     }
 
-    private void configure(Quorum quorum, ControlSession primarySession) throws IOException, InterruptedException {
-        if (!quorum.equals(setting)) {
-            LOG.atLevel(quorum.confirmations() < setting.confirmations() ? Level.WARN : Level.INFO)
-                    .log(
-                            "The quorum of the catalogue changes: commits wait for {} of {} copies",
-                            quorum.confirmations(),
-                            quorum.standbys().size());
-            setting = quorum;
-            settingPosition = OptionalLong.empty();
-            commitsWait &= quorum.confirmations() > 0;
-        }
+    private void configure(ControlSession control) throws IOException, InterruptedException {
         writeSettings();
-        if (hasApplied(quorum, primarySession)) {
-            if (!commitsWait && quorum.confirmations() > 0) {
-                primarySession.checkpoint();
-                commitsWait = true;
+        if (hasApplied(quorum.setting(), control)) {
+            if (quorum.needsCheckpoint()) {
+                control.checkpoint();
             }
             // A new copy ends with a file of the log. A recovery could not tell that from the loss of the next file.
-            primarySession.writeToLog();
-            settingPosition = OptionalLong.of(primarySession.flushed());
-        } else if (isOverdue()) {
+            control.writeToLog();
+            quorum.applied(control.flushed());
+        } else if (quorum.isOverdue(now())) {
             throw new CommandFailure("PostgreSQL does not apply the value of synchronous_standby_names that the copies"
                     + " of the catalogue need: remove your own value, or correct the error that postgres.log in "
                     + options.folder().postgres() + " shows");
         }
     }
 
+    private void dropUnusedSlots(ControlSession control) {
+        Set<String> needed = new HashSet<>(records.recorded().standbys());
+        needed.addAll(records.proposed().orElse(Quorum.NONE).standbys());
+        needed.addAll(quorum.setting().standbys());
+        drives.active().forEach(standby -> needed.add(standby.name()));
+        control.dropSlotsExcept(StandbyName.PREFIX, needed);
+    }
+
     /**
      * Returns whether each further commit waits for this quorum. The processes of the server read a changed setting one
      * after the other.
      */
-    private static boolean hasApplied(Quorum quorum, ControlSession primarySession) {
-        return primarySession.synchronousNames().equals(quorum.setting())
-                && primarySession.standbys().entrySet().stream()
+    private static boolean hasApplied(Quorum quorum, ControlSession control) {
+        return control.synchronousNames().equals(quorum.setting())
+                && control.standbys().entrySet().stream()
                         .allMatch(standby -> standby.getValue().inQuorum()
                                 == quorum.standbys().contains(standby.getKey()));
-    }
-
-    private static CommandFailure tooFewDrives(DataFolder folder, Witnesses witnesses, String event) {
-        return new CommandFailure("""
-                the catalogue accepts no changes, because %s and fewer than %d of %d drives \
-                can record that. Mount the disks. If they are lost for good, stop Anvil and run \
-                `%s recover --discard-copies --data %s`\
-                """.formatted(
-                        event, witnesses.required(), witnesses.drives().size(), InvokedCommandName.asTyped(), folder));
     }
 
     /** Returns the encrypted files for a record: those of the last record, unless they have changed. */
     private String files() throws IOException {
         Optional<String> recorded = records.newest().map(RecoveryRecord::files);
-        if (!secretsAccepted) {
+        if (phase != Phase.RUNNING) {
             return recorded.orElseThrow();
         }
         String key = secrets.encryptionKey();
@@ -585,70 +491,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     }
 
     private void writeSettings() throws IOException, InterruptedException {
-        StandbySettings current = currentSettings();
-        if (!current.equals(settings)) {
-            server.configure(current);
-            settings = current;
-        }
-    }
-
-    private StandbySettings currentSettings() throws IOException {
-        long capacity = primaryStore.getTotalSpace();
-        long free = primaryStore.getUsableSpace();
-        if (reportedFreeBytes == 0 || Math.abs(free - reportedFreeBytes) > capacity / SPACE_STEPS) {
-            reportedFreeBytes = free;
-        }
-        ObjectNode location = JsonNodeFactory.instance
-                .objectNode()
-                .put("host", options.nodeName())
-                .put("address", address)
-                .put("folder", options.folder().postgres().toString())
-                .put("disk", drives.primaryDisk().name())
-                .put("freeBytes", reportedFreeBytes)
-                .put("capacityBytes", capacity)
-                .put("wantedStandbys", drives.wantedStandbys());
-        ArrayNode standbys = location.putArray("standbys");
-        drives.active()
-                .forEach(standby -> standbys.addObject()
-                        .put("name", standby.name())
-                        .put("progress", standby.server().progress())
-                        .put(
-                                "folder",
-                                standby.place()
-                                        .realFolder()
-                                        .resolve(PostgresProcesses.STANDBY_FOLDER)
-                                        .toString())
-                        .put("disk", standby.place().disk().name()));
-        Set<String> withSpace = new HashSet<>(setting.standbys());
-        withSpace.removeAll(drives.lowOnSpace());
-        return new StandbySettings(
-                setting.setting(), location.toString(), !setting.isReachedBy(withSpace), drives.needSmallLog());
-    }
-
-    private ControlSession session() throws SQLException {
-        ControlSession open = session;
-        if (open == null) {
-            open = new ControlSession(primary);
-            session = open;
-            earlierPosition = open.flushed();
-            if (startPosition == 0) {
-                startPosition = earlierPosition;
-            }
-            drives.active().forEach(standby -> standby.health().excuse(now()));
-        }
-        return open;
-    }
-
-    private void closeSession() {
-        try (ControlSession _ = session) {
-            session = null;
-        } catch (SQLException e) {
-            LOG.debug("The session with PostgreSQL had ended already", e);
-        }
-    }
-
-    private boolean isOverdue() {
-        return now().minus(stepSince).compareTo(STEP_TIMEOUT) > 0;
+        settings.update(server, quorum.setting());
     }
 
     private Duration now() {
@@ -659,8 +502,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
     void abandon() throws InterruptedException {
         task.stop();
         synchronized (this) {
-            closed = true;
-            closeSession();
+            phase = Phase.CLOSED;
+            session.close();
         }
         server.abandon();
     }

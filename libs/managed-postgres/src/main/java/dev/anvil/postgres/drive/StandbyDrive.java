@@ -8,7 +8,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A drive as a place for a standby, with the standby that it has now. Times are durations on a monotonic clock. */
+/** A drive that can have a standby, with the one that it has now. Times are durations on a monotonic clock. */
 final class StandbyDrive {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyDrive.class);
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
@@ -20,8 +20,8 @@ final class StandbyDrive {
 
     private static final long HYSTERESIS_BYTES = 32L << 20;
 
-    /** @param place the drive as it was when the server started */
-    record Copy(DriveServer server, StandbyHealth health, DriveInspector.Findings place, Duration since) {
+    /** @param drive the drive as it was when the server started */
+    record Copy(DriveServer server, StandbyHealth health, DriveInspector.Findings drive, Duration since) {
         String name() {
             return server.name();
         }
@@ -69,8 +69,8 @@ final class StandbyDrive {
         return givenUp;
     }
 
-    void use(DriveServer server, DriveInspector.Findings place, Duration now) {
-        standby = Optional.of(new Copy(server, new StandbyHealth(now), place, now));
+    void use(DriveServer server, DriveInspector.Findings drive, Duration now) {
+        standby = Optional.of(new Copy(server, new StandbyHealth(now), drive, now));
         givenUp = false;
     }
 
@@ -85,7 +85,7 @@ final class StandbyDrive {
         Copy current = standby.get();
         boolean present = inspector
                 .findings()
-                .filter(found -> found.driveId().equals(current.place().driveId()))
+                .filter(found -> found.driveId().equals(current.drive().driveId()))
                 .isPresent();
         DriveServer.State state = current.server().state();
         if (!present) {
@@ -108,7 +108,7 @@ final class StandbyDrive {
 
     void giveUp(String reason, Duration now) {
         Copy current = standby.orElseThrow();
-        LOG.warn("A copy of the catalogue is given up: {}: {}", current.place().realFolder(), reason);
+        LOG.warn("A copy of the catalogue is given up: {}: {}", current.drive().realFolder(), reason);
         current.server().stop();
         givenUp = true;
         if (current.health().hasWorked() && now.minus(current.since()).compareTo(MAX_PAUSE) > 0) {

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 
 /** Decides which drives have standbys, and starts and replaces these. Not thread-safe. */
 final class StandbyDrives {
+    /** At a start, the disks may have to spin up. */
+    static final Duration FIRST_INSPECTION_TIMEOUT = Duration.ofSeconds(30);
+
     /** A new copy needs this much besides its tables: its log, and the space that shards leave free. */
     private static final long HEADROOM_BYTES = 256L << 20;
 
@@ -98,7 +101,7 @@ final class StandbyDrives {
             drive.inspector()
                     .findings()
                     .filter(found -> !drive.inspector()
-                            .hangsFor(found.disk().rotating() ? StandbyHealth.SPIN_UP : StandbyHealth.PATIENCE))
+                            .hangsFor(found.disk().rotating() ? StandbyHealth.SPIN_UP : StandbyHealth.QUORUM_TIMEOUT))
                     .ifPresent(found -> answering.add(new Usable(drive, found)));
         }
         // Like the storage node, a node without a record is that of its first drive.
@@ -153,7 +156,7 @@ final class StandbyDrives {
     boolean areBusy() {
         return drives.stream()
                 .map(StandbyDrive::inspector)
-                .anyMatch(drive -> drive.isBusy() && !drive.hangsFor(StandbyHealth.PATIENCE));
+                .anyMatch(drive -> drive.isBusy() && !drive.hangsFor(StandbyHealth.QUORUM_TIMEOUT));
     }
 
     private Stream<Usable> onOtherDisks() {
@@ -204,8 +207,8 @@ final class StandbyDrives {
     /** Returns whether the log of a standby is about to grow into the reserve of its drive. */
     boolean needSmallLog() {
         return usable.stream()
-                .anyMatch(place ->
-                        place.drive().active().isPresent() && place.findings().freeBytes() < 2 * HEADROOM_BYTES);
+                .anyMatch(candidate -> candidate.drive().active().isPresent()
+                        && candidate.findings().freeBytes() < 2 * HEADROOM_BYTES);
     }
 
     /** Returns the names of the standbys whose disks are nearly full. */
@@ -233,30 +236,38 @@ final class StandbyDrives {
                         .thenComparingLong(drive -> -drive.findings().freeBytes()))
                 .toList();
         drives.forEach(drive -> drive.check(slots, now));
-        for (Usable place : free) {
-            Optional<StandbyName> copy = place.findings()
+        for (Usable candidate : free) {
+            Optional<StandbyName> copy = candidate
+                    .findings()
                     .standby()
                     .filter(name -> name.generation() == record.generation() && slots.contains(name.toString()));
-            if (copy.isPresent() && !place.drive().isGivenUp() && needsStandbyOn(place)) {
-                long maxPosition = place.drive().last().isPresent() ? session.flushed() : startPosition;
-                start(place, copy.get(), new DriveServer.Origin.Existing(maxPosition), session, primary, now);
+            if (copy.isPresent() && !candidate.drive().isGivenUp() && needsStandbyOn(candidate)) {
+                long maxPosition = candidate.drive().last().isPresent() ? session.flushed() : startPosition;
+                start(candidate, copy.get(), new DriveServer.Origin.Existing(maxPosition), session, primary, now);
             }
         }
-        for (Usable place : free) {
-            if (needsStandbyOn(place)
-                    && place.drive().isFree()
-                    && !place.drive().isPaused(now)
-                    && place.findings().freeBytes() > neededBytes(session, now)) {
-                start(place, createSlot(record, session), new DriveServer.Origin.NewCopy(false), session, primary, now);
+        for (Usable candidate : free) {
+            if (needsStandbyOn(candidate)
+                    && candidate.drive().isFree()
+                    && !candidate.drive().isPaused(now)
+                    && candidate.findings().freeBytes() > neededBytes(session, now)) {
+                start(
+                        candidate,
+                        createSlot(record, session),
+                        new DriveServer.Origin.NewCopy(false),
+                        session,
+                        primary,
+                        now);
             }
         }
         if (active().stream().filter(standby -> standby.health().isCaughtUp()).count() > Quorum.MAX_STANDBYS) {
             usable.stream()
-                    .filter(place -> place.drive().active().isPresent())
-                    .min(Comparator.comparing((Usable place) -> !place.drive().isLowOnSpace())
-                            .thenComparing(place -> !place.disk().rotating())
-                            .thenComparingLong(place -> place.findings().freeBytes()))
-                    .ifPresent(place -> place.drive().giveUp("a faster or emptier drive has taken over", now));
+                    .filter(candidate -> candidate.drive().active().isPresent())
+                    .min(Comparator.comparing(
+                                    (Usable candidate) -> !candidate.drive().isLowOnSpace())
+                            .thenComparing(candidate -> !candidate.disk().rotating())
+                            .thenComparingLong(candidate -> candidate.findings().freeBytes()))
+                    .ifPresent(candidate -> candidate.drive().giveUp("a faster or emptier drive has taken over", now));
         }
     }
 
@@ -270,11 +281,13 @@ final class StandbyDrives {
             return;
         }
         onOtherDisks()
-                .filter(place -> place.findings().node().equals(record.node())
-                        && place.findings().freeBytes() + place.findings().unusedBytes() > neededBytes(session, now))
+                .filter(candidate -> candidate.findings().node().equals(record.node())
+                        && candidate.findings().freeBytes()
+                                        + candidate.findings().unusedBytes()
+                                > neededBytes(session, now))
                 .findFirst()
-                .ifPresent(place -> start(
-                        place,
+                .ifPresent(candidate -> start(
+                        candidate,
                         createSlot(record, session),
                         new DriveServer.Origin.NewCopy(true),
                         session,
@@ -289,17 +302,17 @@ final class StandbyDrives {
     }
 
     /** A standby that is low on space, or rotates while an SSD is free, continues until another has taken over. */
-    private boolean needsStandbyOn(Usable place) {
+    private boolean needsStandbyOn(Usable candidate) {
         List<StandbyDrive.Copy> active = active();
         Set<String> lowOnSpace = lowOnSpace();
         return active.size() <= Quorum.MAX_STANDBYS
                 && active.stream()
                                 .filter(standby -> !lowOnSpace.contains(standby.name()))
-                                .filter(standby -> !(standby.place().disk().rotating()
-                                        && place.disk().isSsd()))
+                                .filter(standby -> !(standby.drive().disk().rotating()
+                                        && candidate.disk().isSsd()))
                                 .count()
                         < Quorum.MAX_STANDBYS
-                && active.stream().noneMatch(standby -> standby.place().disk().overlaps(place.disk()));
+                && active.stream().noneMatch(standby -> standby.drive().disk().overlaps(candidate.disk()));
     }
 
     private long neededBytes(ControlSession session, Duration now) {
@@ -311,18 +324,19 @@ final class StandbyDrives {
     }
 
     private void start(
-            Usable place,
+            Usable candidate,
             StandbyName name,
             DriveServer.Origin origin,
             ControlSession session,
             LocalServer primary,
             Duration now) {
-        PostgresTools tools = toolsFor(place.findings().realFolder());
-        place.drive()
+        PostgresTools tools = toolsFor(candidate.findings().realFolder());
+        candidate
+                .drive()
                 .use(
                         new DriveServer(
                                 name, tools, primaryTools.folder(), primary, session.inheritedSettings(), origin),
-                        place.findings(),
+                        candidate.findings(),
                         now);
     }
 
@@ -332,7 +346,7 @@ final class StandbyDrives {
             standby.server().awaitStop();
         }
         for (StandbyDrive drive : drives) {
-            drive.inspector().await(StandbyHealth.PATIENCE);
+            drive.inspector().await(StandbyHealth.QUORUM_TIMEOUT);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public final class StandbyHealth {
     /** How long commits wait for a standby that they need, before it leaves the quorum. */
-    public static final Duration PATIENCE = Duration.ofSeconds(10);
+    public static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(10);
 
     /** After this time without writes a disk may sleep, and the next write gets {@link #SPIN_UP} in addition. */
     static final Duration MAY_SLEEP_AFTER = Duration.ofMinutes(1);
@@ -87,7 +87,7 @@ public final class StandbyHealth {
 
     public boolean isWorthWaitingFor(Duration now) {
         boolean mayHaveSlept = connected && lastFlush.minus(lastWrite).compareTo(MAY_SLEEP_AFTER) >= 0;
-        return now.minus(lastFlush).compareTo(mayHaveSlept ? PATIENCE.plus(SPIN_UP) : PATIENCE) < 0;
+        return now.minus(lastFlush).compareTo(mayHaveSlept ? QUORUM_TIMEOUT.plus(SPIN_UP) : QUORUM_TIMEOUT) < 0;
     }
 
     public boolean isStuck(Duration now) {

@@ -24,14 +24,15 @@ class StandbyHealthTest {
         assertThat(health.isWorthWaitingFor(later.plusSeconds(30))).isFalse();
 
         health.observe(Optional.of(new ControlSession.Progress(200, 200, true, true)), 200, later);
-        assertThat(health.isWorthWaitingFor(later.plus(StandbyHealth.PATIENCE))).isFalse();
+        assertThat(health.isWorthWaitingFor(later.plus(StandbyHealth.QUORUM_TIMEOUT)))
+                .isFalse();
     }
 
     @Test
     void aStandbyThatReceivesNothingLeavesTheQuorumBeforeItIsReplaced() {
-        assertThat(health.observe(100, 100, StandbyHealth.PATIENCE)).isFalse();
+        assertThat(health.observe(100, 100, StandbyHealth.QUORUM_TIMEOUT)).isFalse();
 
-        assertThat(health.isWorthWaitingFor(StandbyHealth.PATIENCE)).isFalse();
+        assertThat(health.isWorthWaitingFor(StandbyHealth.QUORUM_TIMEOUT)).isFalse();
         assertThat(health.isStuck(StandbyHealth.MAX_SILENCE)).isFalse();
         assertThat(health.isStuck(StandbyHealth.MAX_SILENCE.plusSeconds(1))).isTrue();
     }
