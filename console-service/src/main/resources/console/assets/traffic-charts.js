@@ -47,8 +47,8 @@ class TrafficCharts extends HTMLElement {
     const redraw = () => this.#draw();
     const theme = new MutationObserver(redraw);
     theme.observe(document.documentElement, {attributeFilter: ['data-theme']});
-    const size = new ResizeObserver(() => this.#plots.forEach(({plot, place}) =>
-      plot.setSize({width: place.clientWidth, height: PLOT_HEIGHT})));
+    const size = new ResizeObserver(() => this.#plots.forEach(({plot, container}) =>
+      plot.setSize({width: container.clientWidth, height: PLOT_HEIGHT})));
     size.observe(this);
     this.#observers = [theme, size];
     this.darkness = matchMedia('(prefers-color-scheme: dark)');
@@ -90,12 +90,12 @@ class TrafficCharts extends HTMLElement {
     this.#plots.forEach(({plot}) => plot.destroy());
     const text = getComputedStyle(this).getPropertyValue('color');
     this.#plots = [...this.querySelectorAll('.chart')].map(chart => {
-      const place = chart.querySelector('.plot');
+      const container = chart.querySelector('.plot');
       const format = UNITS[chart.dataset.unit];
       const legend = [...chart.querySelectorAll('[data-series]')];
       const axis = {stroke: text, font: `12px ${getComputedStyle(this).fontFamily}`, ticks: {show: false}, grid: {stroke: translucent(text, 0.14), width: 1}};
       const plot = new uPlot({
-        width: place.clientWidth,
+        width: container.clientWidth,
         height: PLOT_HEIGHT,
         padding: [8, 32, 0, 0],
         legend: {show: false},
@@ -112,8 +112,8 @@ class TrafficCharts extends HTMLElement {
             paths: uPlot.paths.spline()};
         })],
         hooks: {setCursor: [plot => this.#values(legend, format, plot.cursor.idx)]},
-      }, [[], ...legend.map(() => [])], place);
-      const drawn = {plot, place, legend, format, chart};
+      }, [[], ...legend.map(() => [])], container);
+      const drawn = {plot, container, legend, format, chart};
       this.#show(drawn);
       return drawn;
     });

@@ -17,7 +17,7 @@ $$;
 create or replace function is_old(p_modified timestamptz, p_at timestamptz) returns boolean
 language sql stable parallel safe as $$ select p_modified < p_at - interval '1 hour' $$;
 
--- The row for a put. It gets its place among the versions of its key from place_version.
+-- The row for a put. It gets its ordinal among the versions of its key from place_version.
 create or replace function new_version(p_put put) returns object_version language plpgsql stable as $$
 declare
     fresh object_version;

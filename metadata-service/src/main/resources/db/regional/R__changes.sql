@@ -129,9 +129,9 @@ create or replace function kept_changes() returns integer language sql immutable
 -- Each reach is counted separately, so that the user of a folder cannot displace the changes of the whole bucket.
 create or replace function last_changes(p_bucket uuid) returns setof bucket_change language sql stable as $$
     select (c).* from (
-        select c, row_number() over (partition by reach_of(c) order by cut desc) as place
+        select c, row_number() over (partition by reach_of(c) order by cut desc) as recency
         from bucket_change c where bucket_id = p_bucket) as ranked
-    where place <= kept_changes()
+    where recency <= kept_changes()
 $$;
 
 -- Makes room for another change. Of the earlier ones, only those merges stay from which a purge learns what has reached

@@ -257,7 +257,7 @@ begin
     c.undo_by := r.undo_by;
     if not is_snapshot_name(r.undo_until) then
         c.undo_until := r.undo_until::timestamptz;
-        -- A publication is a cut, so its place among the edits is known even if the clock was wrong.
+        -- A publication is a cut, so its position among the edits is known even if the clock was wrong.
         if (undone_change(c)).change_id is not null then
             return c;
         end if;

@@ -147,7 +147,7 @@ set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bit
 declare
     retention interval;
 begin
-    for place in 1 .. p_limit loop
+    for i in 1 .. p_limit loop
         select h.bucket_id, case when h.held_at = '-infinity' then h.until end into bucket_id, oldest
         from object_history h where h.bucket_id > p_after order by h.bucket_id, h.held_at, h.until limit 1;
         exit when not found;

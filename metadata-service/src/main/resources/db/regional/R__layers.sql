@@ -92,14 +92,14 @@ declare
     versions object_version[] := array_fill(null::object_version, array[cardinality(p_keys)]);
     decided boolean[] := array_fill(false, array[cardinality(p_keys)]);
     l layer;
-    place integer;
+    key_index integer;
     hit record;
     version object_version;
 begin
     foreach l in array p_layers loop
         for hit in
-            select asked.place, found_row.version
-            from unnest(p_keys, decided) with ordinality as asked (key, decided, place)
+            select asked.key_index, found_row.version
+            from unnest(p_keys, decided) with ordinality as asked (key, decided, key_index)
             cross join lateral (
                 select candidate.version from (
                     select o::object_version as version, o.ordinal, 'infinity'::timestamptz as until
@@ -120,9 +120,9 @@ begin
         loop
             version := hit.version;
             version.modified := coalesce(l.modified, version.modified);
-            place := hit.place;
-            versions[place] := version;
-            decided[place] := true;
+            key_index := hit.key_index;
+            versions[key_index] := version;
+            decided[key_index] := true;
         end loop;
         exit when true = all (decided);
     end loop;

@@ -49,17 +49,17 @@ begin
     end if;
     return (
         with selected as (
-            select p.part_number, p.start, p.blob_id, row_number() over (order by p.part_number) as place
+            select p.part_number, p.start, p.blob_id, row_number() over (order by p.part_number) as part_index
             from version_part p
             where p.bucket_id = p_bucket and p.commit_id = p_commit and p.part_number between first_part and last_part
                 and p.blob_id is not null)
         select int4send(least(count(*), most_layouts)::integer) || coalesce(
             string_agg(
-                case when s.place <= most_layouts
+                case when s.part_index <= most_layouts
                     then int4send(s.part_number) || int8send(s.start) || (
                         select pack_blob(b) from blob b where b.blob_id = s.blob_id)
                     else int8send(s.start) || uuid_send(s.blob_id) end,
-                ''::bytea order by s.place),
+                ''::bytea order by s.part_index),
             ''::bytea)
         from selected s);
 end $$;

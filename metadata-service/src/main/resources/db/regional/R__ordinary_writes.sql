@@ -40,7 +40,7 @@ begin
     return fresh;
 end $$;
 
--- Commits the ordinary puts of a bucket, and enters the time of each into p_committed, at its place in the batch.
+-- Commits the ordinary puts of a bucket, and enters the time of each into p_committed, at its index in the batch.
 create or replace function commit_ordinary_objects(
     p_bucket bucket, p_puts put[], p_keys text[], p_locked boolean[], p_commit_age interval,
     inout p_committed timestamptz[]
@@ -84,7 +84,7 @@ begin
     end if;
 end $$;
 
--- Executes the ordinary deletions of a bucket, and returns their places in the batch.
+-- Executes the ordinary deletions of a bucket, and returns their indexes in the batch.
 create or replace function delete_ordinary_objects(
     p_bucket bucket, p_deletions deletion[], p_keys text[], p_locked boolean[]
 ) returns integer[] language plpgsql as $$
@@ -93,7 +93,7 @@ declare
     keys text[];
     deleted object_version[];
     removed object_version;
-    places integer[];
+    batch_indexes integer[];
 begin
     for i in 1 .. cardinality(p_deletions) loop
         one := p_deletions[i];
@@ -106,16 +106,16 @@ begin
         delete from object_version o
         where o.bucket_id = p_bucket.bucket_id and o.key = any (keys) and o.latest and is_ordinary(o)
         returning o::object_version as version, key)
-    select array_agg(version), array_agg(array_position(p_keys, key)) into deleted, places from gone;
+    select array_agg(version), array_agg(array_position(p_keys, key)) into deleted, batch_indexes from gone;
     if deleted is not null then
         for i in 1 .. cardinality(deleted) loop
             removed := deleted[i];
-            removed.removed_by := p_deletions[places[i]].author;
+            removed.removed_by := p_deletions[batch_indexes[i]].author;
             deleted[i] := removed;
         end loop;
         perform store_ordinary_writes(p_bucket, null, deleted);
     end if;
-    return places;
+    return batch_indexes;
 end $$;
 
 -- Stores p_added[i] in place of p_removed[i], which goes to the history, and records the usage of all in one row. A new
@@ -202,7 +202,7 @@ create or replace function note_ordinary_edits(
 begin
     insert into usage_delta (
         bucket_id, objects, versions, bytes, pending_bytes, author, first_changed, changed, removed, written, deleted)
-    select p_bucket, 0, 0, 0, 0, edit.author, min(edit.at), max(edit.at), count(p_removed[edit.place].key),
+    select p_bucket, 0, 0, 0, 0, edit.author, min(edit.at), max(edit.at), count(p_removed[edit.batch_index].key),
         count(*) filter (where not p_deletions), count(*) filter (where p_deletions)
-    from unnest(p_authors, p_times) with ordinality as edit (author, at, place) group by edit.author;
+    from unnest(p_authors, p_times) with ordinality as edit (author, at, batch_index) group by edit.author;
 end $$;

@@ -79,54 +79,54 @@ create or replace function raise_ordinal(p_version object_version) returns bigin
 language plpgsql as $$
 declare
     lowest bigint := (p_version.ordinal | 1) + 1;
-    place bigint := ordinal_of(p_version);
+    new_ordinal bigint := ordinal_of(p_version);
 begin
-    if p_version.key is null or place < lowest then
+    if p_version.key is null or new_ordinal < lowest then
         return p_version.ordinal;
     elsif exists (
             select from object_version
             where bucket_id = p_version.bucket_id and key = p_version.key and latest
-                and ordinal between lowest and place + 1
+                and ordinal between lowest and new_ordinal + 1
             union all
             select from object_version
             where bucket_id = p_version.bucket_id and key = p_version.key and not latest
-                and ordinal between lowest and place + 1
+                and ordinal between lowest and new_ordinal + 1
             union all
             select from object_history
             where bucket_id = p_version.bucket_id and key = p_version.key and until > p_version.since
-                and (version).ordinal between lowest and place + 1) then
+                and (version).ordinal between lowest and new_ordinal + 1) then
         return p_version.ordinal;
     end if;
-    place := place + p_version.ordinal % 2;
+    new_ordinal := new_ordinal + p_version.ordinal % 2;
     if p_version.latest then
-        update object_version set ordinal = place
+        update object_version set ordinal = new_ordinal
         where bucket_id = p_version.bucket_id and key = p_version.key and latest;
     else
-        update object_version set ordinal = place
+        update object_version set ordinal = new_ordinal
         where bucket_id = p_version.bucket_id and key = p_version.key and not latest and ordinal = p_version.ordinal;
     end if;
-    return place;
+    return new_ordinal;
 end $$;
 
 -- Returns the ordinal of a replica, and adjusts those of older versions. The caller holds the key's lock.
 create or replace function place_replica(p_replica object_version, p_current object_version) returns bigint
 language plpgsql as $$
 declare
-    place bigint := ordinal_of(p_replica);
-    current_place bigint := p_current.ordinal / 2 * 2;
+    new_ordinal bigint := ordinal_of(p_replica);
+    current_ordinal bigint := p_current.ordinal / 2 * 2;
 begin
     perform raise_ordinal(find_version(p_replica.bucket_id, p_replica.key, null_version()));
-    -- The sender chooses the time and the id, so another version may have this place.
-    while place = current_place or exists (
+    -- The sender chooses the time and the id, so another version may have this ordinal.
+    while new_ordinal = current_ordinal or exists (
             select from object_version
             where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest
-                and ordinal between place and place + 1) loop
-        place := place - 2;
+                and ordinal between new_ordinal and new_ordinal + 1) loop
+        new_ordinal := new_ordinal - 2;
     end loop;
-    if place > current_place or exists (
+    if new_ordinal > current_ordinal or exists (
             select from object_version
-            where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest and ordinal < place) then
-        return place;
+            where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest and ordinal < new_ordinal) then
+        return new_ordinal;
     end if;
     -- The replica is the oldest version now.
     update object_version set ordinal = ordinal - 1
@@ -136,11 +136,11 @@ begin
         and ordinal = (
             select min(ordinal) from object_version
             where bucket_id = p_replica.bucket_id and key = p_replica.key and not latest);
-    return place + 1;
+    return new_ordinal + 1;
 end $$;
 
--- Gives a replica in a bucket with versioning its place, and stores it. It has the id and the time of its original, and
--- is not the latest version if the current one is newer. p_current changes if the replica replaces that version.
+-- Gives a replica in a bucket with versioning its ordinal, and stores it. It has the id and the time of its original,
+-- and is not the latest version if the current one is newer. p_current changes if the replica replaces that version.
 create or replace function insert_replica(inout p_current object_version, inout p_replica object_version)
 language plpgsql as $$
 declare

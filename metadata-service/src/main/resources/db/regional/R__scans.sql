@@ -55,8 +55,8 @@ declare
     forgotten integer;
 begin
     delete from lifecycle_key where ctid = any (array(
-        select past.place from lifecycle_scan s, lateral (
-            select k.ctid as place from lifecycle_key k where k.bucket_id = s.bucket_id and due_millis < before
+        select past.row_id from lifecycle_scan s, lateral (
+            select k.ctid as row_id from lifecycle_key k where k.bucket_id = s.bucket_id and due_millis < before
             order by due_millis limit p_limit for update skip locked) as past
         limit p_limit));
     get diagnostics forgotten = row_count;

@@ -43,10 +43,10 @@ final class PermissionOptions {
     List<UserPolicies.Requested> policies() {
         List<UserPolicies.Requested> all = new ArrayList<>();
         try {
-            read.forEach(place -> all.add(folder(FolderPermission.Level.READ, place)));
-            write.forEach(place -> all.add(folder(FolderPermission.Level.WRITE, place)));
-            upload.forEach(place -> all.add(folder(FolderPermission.Level.UPLOAD, place)));
-            manage.forEach(place -> all.add(folder(FolderPermission.Level.MANAGE, place)));
+            read.forEach(location -> all.add(folder(FolderPermission.Level.READ, location)));
+            write.forEach(location -> all.add(folder(FolderPermission.Level.WRITE, location)));
+            upload.forEach(location -> all.add(folder(FolderPermission.Level.UPLOAD, location)));
+            manage.forEach(location -> all.add(folder(FolderPermission.Level.MANAGE, location)));
             policies.forEach(policy -> all.add(policy(policy)));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(String.valueOf(e.getMessage()), e);
@@ -68,8 +68,8 @@ final class PermissionOptions {
         return all;
     }
 
-    private static UserPolicies.Requested folder(FolderPermission.Level level, String place) {
-        FolderPermission permission = FolderPermission.parse(level, place);
+    private static UserPolicies.Requested folder(FolderPermission.Level level, String location) {
+        FolderPermission permission = FolderPermission.parse(level, location);
         return new UserPolicies.Inline(permission.name(), permission.document());
     }
 

@@ -138,8 +138,8 @@ final class IdentityBatch {
         }
 
         /** @param action has an asterisk in the place of the kind */
-        private void call(YamlValue place, String action, String... parameters) {
-            Entry entry = entry(place, action.replace("*", kind.title), parameters);
+        private void call(YamlValue location, String action, String... parameters) {
+            Entry entry = entry(location, action.replace("*", kind.title), parameters);
             entry.action().putParameters(kind.title + "Name", name);
             entries.add(entry);
         }
@@ -170,41 +170,43 @@ final class IdentityBatch {
         void change(Map<String, Object> before, Map<String, Object> after) {
             changePermissions(before, after);
             for (String field : ManifestPlan.changedFields(before, after)) {
-                YamlValue place = source.at(field);
+                YamlValue location = source.at(field);
                 String value = text(after, field);
                 switch (field) {
                     case "path" -> {
                         if (kind == Kind.ROLE) {
-                            throw place.problem("the path of a role cannot be changed");
+                            throw location.problem("the path of a role cannot be changed");
                         }
-                        call(place, "Update*", "NewPath", path(after));
+                        call(location, "Update*", "NewPath", path(after));
                     }
                     case "boundary" ->
                         call(
-                                place,
+                                location,
                                 value.isEmpty() ? "Delete*PermissionsBoundary" : "Put*PermissionsBoundary",
                                 "PermissionsBoundary",
                                 value);
                     case "role", "expires" ->
                         call(
-                                place,
+                                location,
                                 "PutUserAdministration",
                                 "AdminRole",
                                 after.getOrDefault("role", "none").toString(),
                                 "Expires",
                                 text(after, "expires"));
                     case "trustPolicy" ->
-                        call(place, "UpdateAssumeRolePolicy", "PolicyDocument", toJson(after.get(field)));
-                    case "description" -> call(place, "UpdateRole", "Description", value);
+                        call(location, "UpdateAssumeRolePolicy", "PolicyDocument", toJson(after.get(field)));
+                    case "description" -> call(location, "UpdateRole", "Description", value);
                     case "maxSession" -> {
                         Duration session = HumanDurationFormat.parse(value).orElse(StoredIdentities.DEFAULT_SESSION);
-                        call(place, "UpdateRole", "MaxSessionDuration", Long.toString(session.toSeconds()));
+                        call(location, "UpdateRole", "MaxSessionDuration", Long.toString(session.toSeconds()));
                     }
                     case "tags" -> {
-                        map(before.get(field)).keySet().forEach(key -> call(place, "Untag*", "TagKeys.member.1", key));
+                        map(before.get(field))
+                                .keySet()
+                                .forEach(key -> call(location, "Untag*", "TagKeys.member.1", key));
                         map(after.get(field))
                                 .forEach((key, tag) -> call(
-                                        place,
+                                        location,
                                         "Tag*",
                                         "Tags.member.1.Key",
                                         key,
@@ -258,8 +260,8 @@ final class IdentityBatch {
     private static Map<String, Object> inlinePolicies(Map<String, Object> fields) {
         Map<String, Object> policies = map(fields.get("inlinePolicies"));
         for (FolderPermission.Level level : FolderPermission.Level.values()) {
-            for (String place : texts(fields.get(StoredIdentities.field(level)))) {
-                FolderPermission permission = FolderPermission.parse(level, place);
+            for (String folderPath : texts(fields.get(StoredIdentities.field(level)))) {
+                FolderPermission permission = FolderPermission.parse(level, folderPath);
                 policies.put(permission.name(), fromJson(permission.document()));
             }
         }

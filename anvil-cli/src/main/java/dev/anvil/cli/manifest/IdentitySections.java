@@ -301,7 +301,7 @@ final class IdentitySections {
             case KEYS, "id", "secret" -> UNSET;
             case "read", "write", "upload", "manage" -> {
                 FolderPermission.Level level = FolderPermission.Level.valueOf(field.toUpperCase(Locale.ROOT));
-                yield sorted(value, place -> StoredIdentities.place(FolderPermission.parse(level, place)));
+                yield sorted(value, folderPath -> StoredIdentities.pathOf(FolderPermission.parse(level, folderPath)));
             }
             case POLICIES -> sorted(value, this::arn);
             case "boundary" -> value.parse(this::arn);

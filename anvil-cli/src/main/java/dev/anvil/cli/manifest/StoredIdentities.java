@@ -178,14 +178,15 @@ final class StoredIdentities {
     /** Shows the policies that stand for "may read", "may write" and so on in these fields. */
     private static void putInlinePolicies(Map<String, String> inline, Map<String, Object> fields) {
         Map<String, Object> others = new LinkedHashMap<>();
-        Map<String, Set<String>> places = new TreeMap<>();
+        Map<String, Set<String>> pathsByField = new TreeMap<>();
         inline.forEach((name, document) -> FolderPermission.recognise(document)
                 .filter(permission -> permission.name().equals(name))
                 .ifPresentOrElse(
-                        permission -> places.computeIfAbsent(field(permission.level()), _ -> new TreeSet<>())
-                                .add(place(permission)),
+                        permission -> pathsByField
+                                .computeIfAbsent(field(permission.level()), _ -> new TreeSet<>())
+                                .add(pathOf(permission)),
                         () -> others.put(name, fromJson(document))));
-        places.forEach((field, sorted) -> fields.put(field, List.copyOf(sorted)));
+        pathsByField.forEach((field, sorted) -> fields.put(field, List.copyOf(sorted)));
         fields.put("inlinePolicies", others);
     }
 
@@ -214,7 +215,7 @@ final class StoredIdentities {
         return level.name().toLowerCase(Locale.ROOT);
     }
 
-    static String place(FolderPermission permission) {
+    static String pathOf(FolderPermission permission) {
         return permission.bucket() + (permission.prefix().isEmpty() ? "" : "/" + permission.prefix());
     }
 

@@ -160,7 +160,7 @@ final class YamlValue {
                 .orElseThrow(() -> problem(name + " lacks the field '" + field + "'"));
     }
 
-    /** Returns the field, or else this value, as the place for a problem. */
+    /** Returns the field, or else this value, as the location of a problem. */
     YamlValue at(String field) {
         return fields.getOrDefault(field, this);
     }

@@ -56,7 +56,7 @@ final class ClientConnectionActivity {
         }
     }
 
-    /** Frees the memory at once if possible. The event of a shutdown waits in line behind those of a flood. */
+    /** Frees the memory at once if possible. The event of a shutdown is queued behind those of a flood. */
     private void displace() {
         shutdownInput();
         if (socketWrapper instanceof NioSocketWrapper wrapper

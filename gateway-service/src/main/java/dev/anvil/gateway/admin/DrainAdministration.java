@@ -131,7 +131,7 @@ final class DrainAdministration {
     }
 
     private GetDrainPreviewResponse forecast(
-            DrainSubject subject, ClusterView view, boolean hasFailover, boolean checksRoom) {
+            DrainSubject subject, ClusterView view, boolean hasFailover, boolean checksSpace) {
         if (subject.isDrive() && subject.owner(view).isEmpty()) {
             return GetDrainPreviewResponse.newBuilder()
                     .setObstacle("No node has this drive. If it is gone for good, run `" + subject.removalCommand(true)
@@ -145,7 +145,7 @@ final class DrainAdministration {
         return new DrainForecast(
                         MembershipProtoConverter.view(view),
                         drives,
-                        checksRoom ? this::measure : _ -> MeasureBlobsResponse.getDefaultInstance())
+                        checksSpace ? this::measure : _ -> MeasureBlobsResponse.getDefaultInstance())
                 .response(hasFailover);
     }
 

@@ -126,19 +126,21 @@ final class DrainForecast {
             return "No other node has a drive that takes shards, so nothing can move and uploads would fail."
                     + " Add a node first.";
         }
-        // Drives that are away will take their shards later, and their room is unknown.
+        // Drives that are away will take their shards later, and their free space is unknown.
         long limit = working.size() < remaining.scheme().shards() ? Long.MAX_VALUE : maxBytesPerDrive;
         double replacedShare = Math.min(1, (double) replacedBytes / Math.max(1, liveBytes()));
         // A drive takes no second shard of a blob. It has at least the staying shards that the others cannot have.
         long slack = Math.max(0, working.stream().mapToLong(this::maxStayingOn).sum() - stayingBytes);
-        long room = 0;
+        long availableBytes = 0;
         for (DriveView drive : working) {
             long staying = Math.max(0, maxStayingOn(drive) - slack);
-            room += Math.clamp(roomOn(drive) + Math.round(replacedShare * liveBytes(drive)), 0, limit - staying);
+            availableBytes += Math.clamp(
+                    availableBytesOn(drive) + Math.round(replacedShare * liveBytes(drive)), 0, limit - staying);
         }
-        return room >= writtenBytes
+        return availableBytes >= writtenBytes
                 ? ""
-                : "The objects do not fit: the remaining drives lack " + new HumanReadableBytes(writtenBytes - room)
+                : "The objects do not fit: the remaining drives lack "
+                        + new HumanReadableBytes(writtenBytes - availableBytes)
                         + ". Add drives, or delete objects and their history.";
     }
 
@@ -147,7 +149,7 @@ final class DrainForecast {
     }
 
     /** A mostly empty drive may be filled completely, so that it can replace a full one of the same size. */
-    private long roomOn(DriveView drive) {
+    private long availableBytesOn(DriveView drive) {
         boolean isSuccessor = rewrittenBlobs == 0 && liveBytes(drive) < drive.freeBytes();
         return isSuccessor ? drive.freeBytes() : drive.bytesForMoves();
     }

@@ -18,18 +18,18 @@ final class ScanLimiter {
     private final Semaphore administrators = new Semaphore(MAX_CALLS);
 
     <T> T run(AdminRole role, Supplier<T> scan) {
-        Semaphore places = role == AdminRole.SUPER_ADMIN ? administrators : viewers;
-        if (!places.tryAcquire()) {
+        Semaphore permits = role == AdminRole.SUPER_ADMIN ? administrators : viewers;
+        if (!permits.tryAcquire()) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.UNAVAILABLE,
                     "TOO_MANY_SCANS",
                     "other calls are counting or reading shards: try again later");
         }
-        // The catalogue finishes a scan even if its caller has left, so a cancellation must not free the place.
+        // The catalogue finishes a scan even if its caller has left, so a cancellation must not free the permit.
         Context uncancellable = Context.current().fork();
         Context call = uncancellable.attach();
         try {
-            synchronized (places) {
+            synchronized (permits) {
                 if (call.isCancelled()) {
                     throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "CANCELLED", "the caller has left");
                 }
@@ -37,7 +37,7 @@ final class ScanLimiter {
             }
         } finally {
             uncancellable.detach(call);
-            places.release();
+            permits.release();
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.anvil.gateway.memory;
 
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedUnit;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -10,6 +9,7 @@ import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -90,7 +90,7 @@ public final class MemoryDrives implements DrivesClient {
     }
 
     @Override
-    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
         if (dead.contains(drive)) {
             throw new ShardException(ShardFailure.UNREACHABLE, "dead");
         }

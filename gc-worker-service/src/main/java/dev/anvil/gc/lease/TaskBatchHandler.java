@@ -7,7 +7,7 @@ import java.util.Map;
  * Executes several tasks of one type together, which takes fewer calls. Must be idempotent like a {@link TaskHandler}.
  */
 public interface TaskBatchHandler {
-    /** The maximum number of tasks in a batch. A batch occupies one of the worker's places. */
+    /** The maximum number of tasks in a batch. A batch occupies one of the worker's permits. */
     int MAX_TASKS = 64;
 
     TaskType type();

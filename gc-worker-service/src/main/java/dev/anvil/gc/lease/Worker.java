@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leases as many tasks as it has free places and executes each in a virtual thread. Tasks of batched types are leased
- * and executed as batches, each in one place.
+ * Leases as many tasks as it has free permits and executes each in a virtual thread. Tasks of batched types are leased
+ * and executed as batches, each with one permit.
  * <pre>
- *   a place is free → lease batches for all free places (the queue waits a little) → one thread per batch
+ *   a permit is free → lease batches for all free permits (the queue waits a little) → one thread per batch
  *   done → complete        postponed → postpone        exception → fail (the queue backs off)
  *   service unavailable → postpone
  *   lease lost → stop, report nothing      worker stops → running tasks finish, the rest is returned
@@ -48,7 +48,7 @@ public final class Worker implements AutoCloseable {
     private final LeaseRenewer renewer;
     private final TaskOutcomeReporter reporter;
     private final LeasedQueueConsumer<List<Task>> consumer;
-    /** Long tasks occupy at most a quarter of the places, so that urgent repairs and deletions do not wait for them. */
+    /** Long tasks hold at most a quarter of the permits, so that urgent repairs and deletions do not wait for them. */
     private final Semaphore scans;
 
     private final BackgroundTask poller;
@@ -76,7 +76,7 @@ public final class Worker implements AutoCloseable {
                 "task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform, List::toString);
         this.poller = new BackgroundTask("task-poller", consumer);
         this.scans = new Semaphore(Math.max(1, settings.concurrency() / 4));
-        // Counts running tasks instead of occupied places, because places are also occupied while waiting for tasks.
+        // Counts running tasks instead of occupied permits, because permits are also occupied while waiting for tasks.
         meters.running(() -> renewer.held().size());
     }
 
@@ -123,7 +123,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Leases as many tasks as fit into the free places. Each batch occupies one. */
+    /** Leases as many tasks as fit into the free permits. Each batch occupies one. */
     private List<List<Task>> lease(int free, boolean mayWait) {
         Set<TaskType> batched = batchHandlers.values().stream()
                 .filter(TaskBatchHandler::wantsBatches)
@@ -174,7 +174,7 @@ public final class Worker implements AutoCloseable {
         if (handler == null) {
             return new TaskOutcome.Postponed(settings.unknownAfter(), "this worker has no handler for " + task.type());
         }
-        // Drains and rebalancing can take days, so their handler has a place of its own.
+        // Drains and rebalancing can take days, so their handler has a permit of its own.
         if (!task.type().isScan() || task.type() == TaskType.REBALANCE) {
             return handler.handle(task, lease);
         }

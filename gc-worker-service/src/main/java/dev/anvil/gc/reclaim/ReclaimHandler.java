@@ -105,7 +105,7 @@ final class ReclaimHandler implements TaskBatchHandler {
 
     /**
      * If a drive does not confirm, only the blobs with shards on it remain. All drives are called at once: a busy one
-     * lets the call wait for its turn, and meanwhile the batch occupies a place that repairs need.
+     * lets the call wait for its turn, and meanwhile the batch occupies a permit that repairs need.
      */
     private void deleteShards(List<DeadBlob> blobs) {
         Map<DriveId, List<DeadShard>> byDrive = new LinkedHashMap<>();

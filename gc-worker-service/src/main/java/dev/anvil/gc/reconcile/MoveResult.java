@@ -8,6 +8,6 @@ sealed interface MoveResult {
     /** The blob was deleted or changed in the meantime. That change is kept. */
     record Changed() implements MoveResult {}
 
-    /** Not all shards have reached their places. */
+    /** Not all shards have reached their target drives. */
     record Failed(String reason) implements MoveResult {}
 }

@@ -74,7 +74,7 @@ final class PlannerSource {
                 : drive.diskId();
         PlannerDrive.State state = stateOf(node, drive);
         // Clients and repairs keep their headroom without a compaction.
-        long room = Math.min(drive.bytesForMoves(), drive.space().usableBytes() - drive.headroom());
+        long bytesForMoves = Math.min(drive.bytesForMoves(), drive.space().usableBytes() - drive.headroom());
         return new PlannerDrive(
                 drive.id(),
                 node.id(),
@@ -83,7 +83,7 @@ final class PlannerSource {
                 state,
                 Math.max(1, drive.capacityBytes()),
                 drive.bytesAboveHeadroom(),
-                state == PlannerDrive.State.UP ? Math.max(0, room) : 0);
+                state == PlannerDrive.State.UP ? Math.max(0, bytesForMoves) : 0);
     }
 
     private static PlannerDrive.State stateOf(NodeView node, DriveView drive) {

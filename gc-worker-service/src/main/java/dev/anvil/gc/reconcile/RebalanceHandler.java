@@ -71,7 +71,7 @@ final class RebalanceHandler implements TaskHandler {
     private final InstantSource clock;
     private final BlobWindow window;
     /** A worker takes one range at a time, because each lies in another part of the disks. */
-    private final Semaphore place = new Semaphore(1);
+    private final Semaphore permit = new Semaphore(1);
 
     RebalanceHandler(
             BlobCatalogue blobs,
@@ -101,11 +101,11 @@ final class RebalanceHandler implements TaskHandler {
         RebalanceProgressReporter progress =
                 new RebalanceProgressReporter(catalogue, RebalanceRangeId.parse(task.subject()), clock);
         boolean wasScanning = progress.isScanning();
-        if (progress.mayContinue() && place.tryAcquire(SHORT_RANGE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (progress.mayContinue() && permit.tryAcquire(SHORT_RANGE.toMillis(), TimeUnit.MILLISECONDS)) {
             try {
                 new Run(progress, lease).run();
             } finally {
-                place.release();
+                permit.release();
             }
         }
         // The scans of the other ranges can take days. The scheduler requests a new task after them.

@@ -16,7 +16,18 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the progress of one range to the catalogue, and learns from the answers whether to continue. */
+/**
+ * Reports the progress of one range to the catalogue, and learns from the answers whether to continue.
+ *
+ * <p>A <em>pass</em> of the rebalancing divides all blobs into <em>ranges</em>, and {@link RebalanceHandler} works on
+ * one range at a time. It begins with the <em>urgent scan</em>, for drains and for blobs that one failure would make
+ * unreadable. Then it runs <em>rounds</em> of further scans, until a round moves nothing.
+ *
+ * <p>The handler counts its moves here, and a report leaves every two seconds. The moved bytes in a report are those
+ * since the previous one, whereas the remaining bytes, the speed and the failures are current values. Each answer tells
+ * whether the range is still open, is paused, or must wait for more urgent work. The urgent scan continues in any case,
+ * and only its position is stored. Not thread-safe.
+ */
 final class RebalanceProgressReporter {
     private static final Logger LOG = LoggerFactory.getLogger(RebalanceProgressReporter.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -76,7 +87,7 @@ final class RebalanceProgressReporter {
         currentPeriod = previousPeriod;
     }
 
-    /** Notes that all moves up to this blob have ended. */
+    /** Notes that all moves up to this blob have ended, so that an interrupted urgent scan continues after it. */
     void advanceTo(BlobId position) {
         if (isScanning()) {
             progress.getScanBuilder().setAfter(IdBytesConverter.of(position));
@@ -91,7 +102,8 @@ final class RebalanceProgressReporter {
 
     void countFailure(String reason, List<DriveId> drainingDrives) {
         lastFailure = reason;
-        // Several scans of a round may fail for the same blob.
+        // The report has the highest count of any scan and not their sum, because several scans of a round may fail for
+        // the same blob.
         progress.setFailedBlobs(Math.max(progress.getFailedBlobs(), ++failuresOfScan));
         for (DriveId drive : drainingDrives) {
             if (isScanning()
@@ -120,7 +132,10 @@ final class RebalanceProgressReporter {
         progress.clearScan();
     }
 
-    /** The catalogue adds up the speeds of all unfinished ranges, so one that waits for its next turn has none. */
+    /**
+     * Sends the last report of this execution. It has a speed of zero, because the catalogue adds up the speeds of all
+     * unfinished ranges, and this range may now wait for its next turn.
+     */
     void reportEnd(boolean finished) {
         previousPeriod = new Mark(clock.instant(), movedBytes);
         currentPeriod = previousPeriod;

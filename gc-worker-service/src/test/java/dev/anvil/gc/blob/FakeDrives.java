@@ -1,13 +1,13 @@
 package dev.anvil.gc.blob;
 
 import dev.anvil.blob.DrivesClient;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public final class FakeDrives implements DrivesClient {
     }
 
     @Override
-    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
         throw new UnsupportedOperationException("nothing here writes");
     }
 

@@ -117,7 +117,7 @@ class WorkerTest {
     }
 
     @Test
-    void longTasksLeavePlacesForUrgentOnes() {
+    void longTasksLeavePermitsForUrgentOnes() {
         worker = worker(2, Duration.ofSeconds(30), Duration.ofMillis(50));
         handling = (task, _) -> {
             if (task.type() == TaskType.SWEEP_DRIVE) {
@@ -256,7 +256,7 @@ class WorkerTest {
     }
 
     @Test
-    void batchOccupiesOnePlace() {
+    void batchOccupiesOnePermit() {
         Semaphore mayEnd = new Semaphore(0);
         Queue<Integer> portions = new ConcurrentLinkedQueue<>();
         worker = together(2, Duration.ofSeconds(5), tasks -> {
@@ -304,7 +304,7 @@ class WorkerTest {
         void all(Set<Task> tasks) throws InterruptedException;
     }
 
-    private Worker together(int places, Duration drain, Doing doing) {
+    private Worker together(int permits, Duration drain, Doing doing) {
         TaskBatchHandler handler = new TaskBatchHandler() {
             @Override
             public TaskType type() {
@@ -323,7 +323,8 @@ class WorkerTest {
                 queue.client,
                 List.of(),
                 List.of(handler),
-                new WorkerSettings(places, Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMinutes(1), drain),
+                new WorkerSettings(
+                        permits, Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMinutes(1), drain),
                 InstantSource.system(),
                 new TaskMeters(meters));
     }
@@ -342,12 +343,12 @@ class WorkerTest {
         };
     }
 
-    private Worker worker(int places, Duration lease, Duration drain) {
+    private Worker worker(int permits, Duration lease, Duration drain) {
         return new Worker(
                 queue.client,
                 List.of(handler(TaskType.RECLAIM_BLOB), handler(TaskType.REPAIR_BLOB), handler(TaskType.SWEEP_DRIVE)),
                 List.of(),
-                new WorkerSettings(places, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),
+                new WorkerSettings(permits, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),
                 InstantSource.system(),
                 new TaskMeters(meters));
     }

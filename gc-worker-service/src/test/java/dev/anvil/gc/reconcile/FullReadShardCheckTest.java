@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.FetchedUnit;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
@@ -13,6 +12,7 @@ import dev.anvil.blob.ShardInspector;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -98,7 +98,7 @@ class FullReadShardCheckTest {
         }
 
         @Override
-        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
+        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
             throw new UnsupportedOperationException();
         }
 

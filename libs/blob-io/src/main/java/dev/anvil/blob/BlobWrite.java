@@ -26,6 +26,14 @@ import java.util.function.Consumer;
  * One attempt to write a blob to given drives. Not thread-safe. The writing thread waits for the slowest drive, which
  * limits the speed at which the body is read. After the failure of a shard, the others continue as long as the blob
  * can be read from them.
+ *
+ * <p>The constructor opens one {@link SlotWrite} for each drive. {@link #writeStripes} encodes and sends the content,
+ * and {@link #finish} seals the shards and waits until each is durable or has failed. The caller then takes the shards
+ * with {@link #keep}, or else {@link #close} deletes them.
+ *
+ * <p>A failed slot is removed for good, and its shard is deleted. While a drive is silent, its {@link SilenceTimer}
+ * asks at intervals whether to give up. The {@link Supervisor} decides that, and also whether the remaining shards are
+ * enough or the blob needs another attempt.
  */
 final class BlobWrite implements AutoCloseable {
     /** Decides about the drives that fail or are silent. */
@@ -86,8 +94,8 @@ final class BlobWrite implements AutoCloseable {
         for (DriveId drive : plan.drives()) {
             int index = slots.size();
             ShardId shard = ShardId.of(blob, attempt * RedundancyScheme.MAX_SHARDS + index);
-            Patience patience = new Patience(silence -> givesUp(drive, silence));
-            slots.add(new SlotWrite(context, index, new ShardPlacement(drive, shard), patience, answers));
+            SilenceTimer silenceTimer = new SilenceTimer(silence -> givesUp(drive, silence));
+            slots.add(new SlotWrite(context, index, new ShardPlacement(drive, shard), silenceTimer, answers));
         }
         forEachSlot(SlotWrite::open);
     }
@@ -197,13 +205,14 @@ final class BlobWrite implements AutoCloseable {
     private void awaitSeals() throws InterruptedException {
         long deadline = System.nanoTime() + context.settings().sealTimeout().toNanos();
         while (sealed < slots.size() && isReadable()) {
-            SlotWrite answered = answers.poll(Patience.INTERVAL.toNanos());
+            SlotWrite answered = answers.poll(SilenceTimer.INTERVAL.toNanos());
             if (answered == null) {
                 forEachSlot(slot -> slot.waitedForSeal(deadline));
             } else if (slots.contains(answered) && succeeds(answered, SlotWrite::requireSealed)) {
                 sealed++;
-                // A drive is late only in comparison with the others.
-                slots.forEach(slot -> slot.patience().restart());
+                // Each answer restarts the timers of all slots, because a drive is late only in comparison with the
+                // others.
+                slots.forEach(slot -> slot.silenceTimer().restart());
             }
         }
     }
@@ -212,7 +221,8 @@ final class BlobWrite implements AutoCloseable {
         if (context.isDown(drive, silence)) {
             return true;
         }
-        // While so few drives have answered, all may be overloaded, and another attempt would make that worse.
+        // The write does not give up on a drive while most drives are silent. All of them may be overloaded, and
+        // another attempt would make that worse.
         boolean mostAreSilent = sent && sealed < scheme.data() && 2 * sealed < slots.size();
         int neededHolders = repeatable || length == 0 ? 0 : scheme.data();
         return !mostAreSilent && supervisor.givesUp(drive, silence, remaining().drives(), neededHolders);
@@ -233,7 +243,7 @@ final class BlobWrite implements AutoCloseable {
         } catch (ShardException e) {
             slots.remove(slot);
             slot.discard();
-            CompletableFuture<?> overdue = slot.patience().overdueAnswer();
+            CompletableFuture<?> overdue = slot.silenceTimer().overdueAnswer();
             if (overdue != null) {
                 context.hangingDrives().add(slot.placement().drive(), overdue);
             }

@@ -54,10 +54,10 @@ public interface DrivesClient {
     /**
      * Opens a shard on a drive.
      *
-     * @param patience is consulted while the drive blocks this call or one of the writer
+     * @param silenceTimer is consulted while the drive blocks this call or one of the writer
      * @throws ShardException if the drive cannot be reached within the timeout or is known to reject writes
      */
-    ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience);
+    ShardWriter write(DriveId drive, ShardId shard, Duration timeout, SilenceTimer silenceTimer);
 
     /** Starts to read a sealed shard. Blocks for milliseconds at most; results and failures go to the listener. */
     ShardRead read(ShardUnitRange range, ShardRead.Listener listener);

@@ -35,9 +35,9 @@ final class ShardCopy {
     BlobLayout write(Set<Integer> lost, Map<Integer, DriveId> targets, Instant now, DamageListener damage) {
         targets.forEach((slot, target) -> {
             SingleConsumerQueue<SlotWrite> answer = new SingleConsumerQueue<>();
-            Patience patience = new Patience(silence -> context.isDown(target, silence));
+            SilenceTimer silenceTimer = new SilenceTimer(silence -> context.isDown(target, silence));
             ShardPlacement shard = new ShardPlacement(target, ShardId.create(now));
-            writes.put(new SlotWrite(context, slot, shard, patience, answer), answer);
+            writes.put(new SlotWrite(context, slot, shard, silenceTimer, answer), answer);
         });
         SlotSet slots = slotSet(targets.keySet());
         SlotSet wanted = Collections.disjoint(lost, targets.keySet()) ? slots : SlotSet.NONE;
@@ -89,7 +89,7 @@ final class ShardCopy {
     private void awaitDurable(SlotWrite write) {
         long deadline = System.nanoTime() + context.settings().sealTimeout().toNanos();
         try {
-            while (Objects.requireNonNull(writes.get(write)).poll(Patience.INTERVAL.toNanos()) == null) {
+            while (Objects.requireNonNull(writes.get(write)).poll(SilenceTimer.INTERVAL.toNanos()) == null) {
                 write.waitedForSeal(deadline);
             }
             write.requireSealed();

@@ -13,7 +13,7 @@ final class SlotWrite {
     private final BlobIoContext context;
     private final int index;
     private final ShardPlacement placement;
-    private final Patience patience;
+    private final SilenceTimer silenceTimer;
     private final SingleConsumerQueue<SlotWrite> answers;
 
     private @Nullable ShardWriter writer;
@@ -24,12 +24,12 @@ final class SlotWrite {
             BlobIoContext context,
             int index,
             ShardPlacement placement,
-            Patience patience,
+            SilenceTimer silenceTimer,
             SingleConsumerQueue<SlotWrite> answers) {
         this.context = context;
         this.index = index;
         this.placement = placement;
-        this.patience = patience;
+        this.silenceTimer = silenceTimer;
         this.answers = answers;
     }
 
@@ -41,13 +41,13 @@ final class SlotWrite {
         return placement;
     }
 
-    Patience patience() {
-        return patience;
+    SilenceTimer silenceTimer() {
+        return silenceTimer;
     }
 
     void open() {
         writer = context.drives()
-                .write(placement.drive(), placement.shard(), context.settings().writeTimeout(), patience);
+                .write(placement.drive(), placement.shard(), context.settings().writeTimeout(), silenceTimer);
     }
 
     void append(UnitBuffer unit, int length, boolean last) {
@@ -67,14 +67,14 @@ final class SlotWrite {
         var _ = future.whenComplete((_, _) -> answers.add(this));
     }
 
-    /** Called after each {@link Patience#INTERVAL} without an answer. */
+    /** Called after each {@link SilenceTimer#INTERVAL} without an answer. */
     void waitedForSeal(long deadline) {
         if (!sealing().isDone() && System.nanoTime() - deadline >= 0) {
             throw new ShardException(
                     ShardFailure.UNREACHABLE,
                     "not durable within " + context.settings().sealTimeout());
         }
-        patience.waitedFor(sealing());
+        silenceTimer.waitedFor(sealing());
     }
 
     /** Called after the drive has answered. */

@@ -37,7 +37,10 @@ final class StripeReader implements AutoCloseable {
     private final DamageListener listener;
     private final int end;
 
-    /** A long read waits behind other long accesses, and a hedge adds one. It therefore hedges later and less often. */
+    /**
+     * The weight of a hedged request in the delay and the budget, which grows with the number of stripes. A long read
+     * waits behind other long accesses to the disk, and its hedge adds one more, so it hedges later and less often.
+     */
     private final int hedgeCost;
 
     private final SourceCandidates sources;
@@ -171,7 +174,7 @@ final class StripeReader implements AutoCloseable {
                 // A source that was requested only a moment ago has the full timeout as well.
                 deadline = now + readTimeout.toNanos() - longestWait(stripe, waitStart, now);
             } else if (now - nextDownCheck >= 0) {
-                // Repeated, because a drive may be reported down while this read waits.
+                // This check is repeated, because a drive may be reported down while this read waits.
                 nextDownCheck = now + downTimeout.toNanos() / DOWN_CHECKS;
                 timeOut(awaitedFromDownDrives(stripe, waitStart, now), downTimeout, stripe);
             } else {

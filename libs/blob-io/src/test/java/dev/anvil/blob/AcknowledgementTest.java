@@ -135,7 +135,7 @@ final class AcknowledgementTest extends OnFakeDrives {
     @ParameterizedTest
     @ValueSource(ints = {SMALL, ONE_STRIPE, LARGE})
     void hangingDriveDelaysOnePutAndIsUsedAgainWhenItAnswers(int length) throws IOException {
-        blobs = givingUpAfter(Patience.INTERVAL);
+        blobs = givingUpAfter(SilenceTimer.INTERVAL);
         addNodes(6);
         drive(1).trouble = Trouble.SILENT;
 
@@ -150,7 +150,7 @@ final class AcknowledgementTest extends OnFakeDrives {
     @ParameterizedTest
     @ValueSource(ints = {ONE_STRIPE, LARGE})
     void putIsNotWrittenAgainWhileMostOfItsDrivesAreLate(int length) throws Exception {
-        blobs = givingUpAfter(Patience.INTERVAL);
+        blobs = givingUpAfter(SilenceTimer.INTERVAL);
         addNodes(6);
         all.subList(1, 6).forEach(id -> drives.get(id).trouble = Trouble.SILENT);
 
@@ -317,7 +317,7 @@ final class AcknowledgementTest extends OnFakeDrives {
 
     /** No timeout ends a wait, except those for hanging, suspect and down drives. */
     private BlobIo givingUpAfter(Duration hangTimeout) {
-        Duration brief = Patience.INTERVAL;
+        Duration brief = SilenceTimer.INTERVAL;
         return new BlobIo(
                 drives,
                 ErasureCoding.choose(CodingKernelType.AUTO),
@@ -350,7 +350,7 @@ final class AcknowledgementTest extends OnFakeDrives {
     private BlobLayout putThatWaits(int length) throws Exception {
         FutureTask<BlobLayout> put = new FutureTask<>(() -> put(length));
         Thread.startVirtualThread(put);
-        await().during(Patience.INTERVAL.multipliedBy(3)).until(() -> !put.isDone());
+        await().during(SilenceTimer.INTERVAL.multipliedBy(3)).until(() -> !put.isDone());
         drives.answerAtOnce();
         return put.get();
     }

@@ -127,7 +127,7 @@ final class FakeDrives implements DrivesClient {
     }
 
     @Override
-    public ShardWriter write(DriveId id, ShardId shard, Duration timeout, Patience patience) {
+    public ShardWriter write(DriveId id, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
         if (!usedIds.add(shard)) {
             throw new AssertionError("the id of shard " + shard + " is used again");
         }

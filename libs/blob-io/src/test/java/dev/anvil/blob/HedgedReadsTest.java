@@ -118,7 +118,7 @@ final class HedgedReadsTest {
         new Random(1).nextBytes(body);
         BlobLayout blob = write(body.length);
         Duration hour = Duration.ofHours(1);
-        Duration patience = Duration.ofSeconds(2);
+        Duration readTimeout = Duration.ofSeconds(2);
         Duration mostOfIt = Duration.ofMillis(1200);
         drives.delays.put(driveOf(blob, 0), hour);
         drives.delays.put(driveOf(blob, 1), mostOfIt);
@@ -126,7 +126,7 @@ final class HedgedReadsTest {
         drives.delays.put(driveOf(blob, 4), mostOfIt);
         ByteArrayOutputStream out = new ByteArrayOutputStream(body.length);
 
-        on(drives, patientFor(patience, hour))
+        on(drives, withTimeouts(readTimeout, hour))
                 .reader()
                 .read(blob, ByteRange.whole(body.length), BlobSink.to(out), _ -> {});
 
@@ -139,7 +139,7 @@ final class HedgedReadsTest {
     void shortBlobIsReadFromFewerDrivesAndSurvivesAsManyLosses(int length, int shardsRead) throws IOException {
         BlobLayout blob = write(length);
 
-        on(drives, patientFor(Duration.ofMinutes(1), Duration.ofHours(1)))
+        on(drives, withTimeouts(Duration.ofMinutes(1), Duration.ofHours(1)))
                 .reader()
                 .read(blob, ByteRange.whole(length), _ -> {}, _ -> {});
 
@@ -158,7 +158,7 @@ final class HedgedReadsTest {
     }
 
     /** @param hedge longer than the timeout of a read, so that no hedged requests are sent */
-    private static BlobIoSettings patientFor(Duration readTimeout, Duration hedge) {
+    private static BlobIoSettings withTimeouts(Duration readTimeout, Duration hedge) {
         BlobIoSettings usual = BlobIoSettings.DEFAULT;
         return new BlobIoSettings(
                 usual.unitBytes(),
@@ -239,8 +239,8 @@ final class HedgedReadsTest {
         }
 
         @Override
-        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
-            return behind.write(drive, shard, timeout, patience);
+        public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
+            return behind.write(drive, shard, timeout, silenceTimer);
         }
 
         @Override

@@ -38,8 +38,8 @@ public record FolderPermission(Level level, String bucket, String prefix) {
     }
 
     /** Reads {@code BUCKET} or {@code BUCKET/FOLDER}, which may begin with {@code s3://}. */
-    public static FolderPermission parse(Level level, String place) {
-        String[] parts = place.replaceFirst("^s3://", "").split("/", 2);
+    public static FolderPermission parse(Level level, String location) {
+        String[] parts = location.replaceFirst("^s3://", "").split("/", 2);
         return of(level, parts[0], parts.length > 1 ? parts[1] : "");
     }
 

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /**
  * A node that has, or could have, a server of the catalogue.
  *
- * @param id is random, and is replaced when the node loses or gives up its place, so that no vote is cast twice
+ * @param id is random, and is replaced when the node loses or gives up its membership, so that no vote is cast twice
  * @param address at which other nodes reach this one
  * @param name of the node, for people
  */

@@ -37,6 +37,23 @@ import org.jspecify.annotations.Nullable;
  * <p>The node runs three loops, which may be delayed for any time: it takes the {@link #nextStep}, passes the
  * {@link #proposal} to Raft, and sends its {@link #status} to the {@link #nodesToCall}. Connections between the servers
  * ask for permission before they forward anything. Only LEASE depends on a clock, and only on its rate. Thread-safe.
+ *
+ * <h2>The state of a node</h2>
+ *
+ * <p>A node has one {@link ServerPhase} in each term. Apart from failures, the phases follow each other like this:
+ *
+ * <ul>
+ *   <li>{@code UNKNOWN} begins each term. The node reads its log, and is then {@code FENCED}, or {@code UNUSABLE} if it
+ *       has no readable data.
+ *   <li>A {@code FENCED} member reports the end of its log for an election. The winner passes through {@code PROMOTING}
+ *       to {@code PRIMARY}, and to {@code STOPPING} when it hands over.
+ *   <li>The other nodes are {@code FOLLOWING} if their log is a part of the primary's. Otherwise, or without data, they
+ *       are {@code COPYING}, and begin again with {@code UNKNOWN}.
+ * </ul>
+ *
+ * <p>{@link TermState} has everything that is valid for one term only. A new term or a resignation replaces that
+ * object, and the result of a step counts only if the object is still the one with which the step began. One monitor
+ * guards all fields, and no method does I/O or waits.
  */
 public final class Failover {
     static final long LEASE_MILLIS = 3_000;
@@ -44,13 +61,16 @@ public final class Failover {
     /** Connections with a node end when it has been silent for this long. */
     private static final long MAX_SILENCE_MILLIS = 5_000;
 
-    /** A copy can take hours, and would have to begin again. */
+    /** A node may be silent for longer during a copy, which can take hours and would have to begin again. */
     private static final long MAX_SILENCE_IN_COPY_MILLIS = 60_000;
 
     /** If the primary has not answered for this long, a node calls the other members too. */
     private static final long DOUBT_MILLIS = 1_000;
 
-    /** New statements then wait for the primary or its successor. A pool waits longer for a connection. */
+    /**
+     * When the primary has not answered for this long, new statements wait for it or for its successor. A connection
+     * pool waits longer than this for a connection.
+     */
     private static final long HOLD_REQUESTS_MILLIS = 1_500;
 
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
@@ -73,7 +93,10 @@ public final class Failover {
     /** How long a diverged member waits for a rewind to become safe. Commits may be waiting for its copy. */
     private static final long REWIND_WAIT_MILLIS = 10_000;
 
-    /** The same while the others follow the primary. One that catches up is ready long before a large copy. */
+    /**
+     * How long a diverged member waits for a rewind while the other members follow the primary. A standby that is
+     * catching up is ready long before a large copy would be.
+     */
     private static final long CATCH_UP_WAIT_MILLIS = 120_000;
 
     /** How often a node tries to start or to rewind its data, before it is copied. */
@@ -129,7 +152,10 @@ public final class Failover {
     private boolean comparedRevisions;
     private boolean rolledBack;
 
-    /** Outlasts the term, because the successor of a primary has the same log until its own first checkpoint. */
+    /**
+     * This flag is not in {@link TermState}, because the successor of a primary has the same log until its own first
+     * checkpoint.
+     */
     private boolean awaitsCheckpoint;
 
     // Milliseconds on the clock.
@@ -211,7 +237,10 @@ public final class Failover {
         }
     }
 
-    /** New sessions then wait, because a primary that refuses connections would use up the retries of clients. */
+    /**
+     * Records a failed call. If it went to the primary, new sessions wait, because a primary that refuses connections
+     * would use up the retries of clients.
+     */
     public synchronized void notAnswered(String address) {
         state.missesAnswer |= !isElected()
                 && roster.primary()
@@ -303,7 +332,10 @@ public final class Failover {
         raftFailure = failure;
     }
 
-    /** Unlike a failure of Raft, this needs no new id: it ends when the leader reaches this member. */
+    /**
+     * Records that this member has not received the log of Raft yet. Unlike a failure of Raft, that needs no new id,
+     * because it ends when the leader reaches this member.
+     */
     public synchronized void setLacksRaftLog(boolean lacks) {
         lacksRaftLog = lacks;
     }
@@ -447,7 +479,10 @@ public final class Failover {
         return allSuspect ? Optional.of(roster.withElection(false)) : Optional.empty();
     }
 
-    /** MAJORITY and TIMELINE. If two members have the same log, Raft accepts one of them. */
+    /**
+     * Proposes this node as the primary if MAJORITY and TIMELINE allow it. If two members have the same log, Raft
+     * accepts one of them.
+     */
     private Optional<Roster> candidacy() {
         Optional<LogPosition> own = report();
         if (own.isEmpty() || stopping || cannotVote() || letsOthersWin() || yieldsToStartedMember(own.get())) {
@@ -469,7 +504,10 @@ public final class Failover {
         return Optional.of(roster.withPrimary(self.id()));
     }
 
-    /** The time is limited, because the other member may be unable to win. */
+    /**
+     * Returns whether this starting node leaves the election to a started member with the same log. It does so only for
+     * the time of a lease, because the other member may be unable to win.
+     */
     private boolean yieldsToStartedMember(LogPosition own) {
         return starting
                 && since(termChangedAt) < LEASE_MILLIS
@@ -478,7 +516,10 @@ public final class Failover {
                                 && other.report().filter(own::equals).isPresent());
     }
 
-    /** Otherwise two drained members could pass the catalogue back and forth. */
+    /**
+     * Returns whether this node is drained, and therefore delays its candidacy after a resignation. Otherwise two
+     * drained members could pass the catalogue back and forth.
+     */
     private boolean letsOthersWin() {
         MemberMachine own = machines.get(self.address());
         return own != null
@@ -503,7 +544,10 @@ public final class Failover {
         });
     }
 
-    /** Ends the term of a primary that is of no use. The loop of the calls does this, because the others may hang. */
+    /**
+     * Ends the term of a primary that is of no use. The loop that calls other nodes runs this check, because the loops
+     * of the steps and the proposals may hang.
+     */
     public synchronized void checkPrimary() {
         if (!isElected() || !roster.hasFailover() || !(state.phase.leads() || state.candidate)) {
             return;
@@ -522,7 +566,10 @@ public final class Failover {
         }
     }
 
-    /** Such a primary should not lead Raft, which will need a disk that works in order to replace it. */
+    /**
+     * Returns whether the supervision of the primary is overdue. This node should then not lead Raft, because the
+     * leader needs a working disk in order to replace the primary.
+     */
     public synchronized boolean mayHaveHangingDisk() {
         return running.filter(step -> step.step() instanceof FailoverStep.Supervise
                         && since(step.began()) > SUPERVISION_TIMEOUT_MILLIS / 2)
@@ -672,7 +719,10 @@ public final class Failover {
         return enter(ServerPhase.COPYING, new FailoverStep.Copy(reason, othersSuffice()));
     }
 
-    /** A former primary usually has commits that no standby received. */
+    /**
+     * Returns false if the log of this node has diverged, as that of a former primary usually has: it contains commits
+     * that no standby received.
+     */
     private boolean isPartOfLogOf(MemberStatus.Primary primary) {
         LogPosition end = state.endOfLog.orElseThrow();
         return end.timeline() == roster.term().number()
@@ -696,7 +746,7 @@ public final class Failover {
         complete(() -> serverFailure = roster.lists(self.id()) ? serverFailure : "");
     }
 
-    /** The end is empty if the node has no data. */
+    /** Completes the reading of the log. The end is empty if the node has no data. */
     public synchronized void logRead(Optional<LogPosition> end) {
         complete(() -> {
             state.endOfLog = end;
@@ -705,7 +755,7 @@ public final class Failover {
         });
     }
 
-    /** Does not complete the step. */
+    /** Reports the progress of a copy or a rewind, without completing the step. */
     public synchronized void setCopyProgress(String text) {
         state.copyProgress = Optional.of(text);
     }
@@ -728,7 +778,7 @@ public final class Failover {
         });
     }
 
-    /** The forks are the positions at which the new timeline has left earlier ones. */
+    /** Completes a promotion. The forks are the positions at which the new timeline has left earlier ones. */
     public synchronized void promoted(List<LogPosition> forks) {
         // The reported log may end with a part of a record. A standby with the same part has not diverged.
         complete(() ->
@@ -761,7 +811,10 @@ public final class Failover {
         complete(this::resign);
     }
 
-    /** A step that fails because its term has ended says nothing about this node. */
+    /**
+     * Completes a step that has failed. The failure is ignored if the term has ended meanwhile, because it then says
+     * nothing about this node.
+     */
     public synchronized void failed(String reason) {
         FailoverStep step = running.orElseThrow().step();
         complete(() -> {
@@ -845,7 +898,7 @@ public final class Failover {
         return term == roster.term().number() && (id.equals(self.id()) || contacts.sinceHeard(id) < MAX_SILENCE_MILLIS);
     }
 
-    /** The same for a connection that carries the log or a copy. */
+    /** Like {@link #isConnected}, for a connection that carries the log or a copy. A copy gets more time. */
     public synchronized boolean isConnectedForReplication(String id, int term) {
         boolean copies = state.phase == ServerPhase.COPYING || contacts.wasCopying(id);
         return isConnected(id, term)

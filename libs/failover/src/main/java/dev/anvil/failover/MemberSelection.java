@@ -146,7 +146,7 @@ record MemberSelection(
         return chosen.subList(staying.size(), Roster.SIZE);
     }
 
-    /** The present learners come first, so that they keep their place among equals. */
+    /** The present learners come first, so that they are preferred among equals. */
     private Stream<CatalogueMember> candidates() {
         Stream<CatalogueMember> learners =
                 roster.learners().stream().filter(learner -> !hasFailedFor(learner, GIVE_UP_LEARNER_MILLIS));

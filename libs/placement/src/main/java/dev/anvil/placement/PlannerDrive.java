@@ -8,7 +8,7 @@ import dev.anvil.model.NodeId;
  *
  * @param disk equal for drives that are folders of the same file system
  * @param freeBytes the space above the headroom, which is negative on a nearly full drive
- * @param roomBytes how many bytes rebalancing may add
+ * @param bytesForMoves how many bytes rebalancing may add
  */
 public record PlannerDrive(
         DriveId id,
@@ -18,7 +18,7 @@ public record PlannerDrive(
         State state,
         long capacityBytes,
         long freeBytes,
-        long roomBytes) {
+        long bytesForMoves) {
     public enum State {
         UP,
         SLOW,
@@ -29,9 +29,9 @@ public record PlannerDrive(
     }
 
     public PlannerDrive {
-        if (capacityBytes < 1 || roomBytes < 0) {
-            throw new IllegalArgumentException(
-                    "drive " + id + " cannot have a capacity of " + capacityBytes + " bytes and room for " + roomBytes);
+        if (capacityBytes < 1 || bytesForMoves < 0) {
+            throw new IllegalArgumentException("drive " + id + " cannot have a capacity of " + capacityBytes
+                    + " bytes and room for " + bytesForMoves);
         }
     }
 }

@@ -73,7 +73,7 @@ public final class ShardPlanner {
         private final PlannerDrive given;
         private final int[] domains;
         private final Disk disk;
-        private long roomBytes;
+        private long bytesForMoves;
         private long loadBytes;
 
         Drive(PlannerDrive drive, int[] domains, Disk disk) {
@@ -81,7 +81,7 @@ public final class ShardPlanner {
             this.given = drive;
             this.domains = domains;
             this.disk = disk;
-            this.roomBytes = drive.roomBytes();
+            this.bytesForMoves = drive.bytesForMoves();
         }
 
         double fill() {
@@ -99,7 +99,7 @@ public final class ShardPlanner {
         }
 
         boolean hasRoomFor(long bytes) {
-            return roomBytes > bytes;
+            return bytesForMoves > bytes;
         }
     }
 
@@ -268,16 +268,16 @@ public final class ShardPlanner {
     }
 
     private Relocation narrow(BlobLayout blob, RedundancyScheme scheme, List<Drive> writable, Goal goal) {
-        List<Drive> withRoom = writable.stream()
+        List<Drive> withFreeSpace = writable.stream()
                 .filter(drive -> drive.given.freeBytes() >= scheme.shardBytes(blob.length()))
                 .toList();
-        if (withRoom.size() < scheme.shards()
-                || !scheme.forNodes(drivesPerNode(withRoom)).equals(scheme)) {
+        if (withFreeSpace.size() < scheme.shards()
+                || !scheme.forNodes(drivesPerNode(withFreeSpace)).equals(scheme)) {
             String obstacle = "too few drives work and have room for " + scheme
                     + ": bring back or add drives, or delete objects or old backups";
             return new Relocation(goal, scheme, Map.of(), Optional.of(obstacle));
         }
-        List<Drive> chosen = choose(scheme, List.of(), scheme.shards(), withRoom, randomOrder(blob));
+        List<Drive> chosen = choose(scheme, List.of(), scheme.shards(), withFreeSpace, randomOrder(blob));
         return chosen.stream().anyMatch(drive -> mustWait(drive, chosen, scheme))
                 ? new Relocation(goal, scheme, Map.of(), Optional.of(NODE_IS_NEEDED))
                 : new Relocation(goal, scheme, bySlot(chosen));
@@ -337,7 +337,7 @@ public final class ShardPlanner {
         return slots.values().stream().map(known::get).filter(Objects::nonNull).toList();
     }
 
-    /** Returns whether no disk with room is emptier than another one by more than the allowed difference. */
+    /** Returns whether no disk with free space is emptier than another one by more than the allowed difference. */
     public boolean isEven() {
         double fullest = drives.values().stream().mapToDouble(Drive::fill).max().orElse(0);
         return drives.values().stream()
@@ -606,9 +606,9 @@ public final class ShardPlanner {
         return failures;
     }
 
-    /** Replaced shards are deleted later, so the room of a drive only falls. */
+    /** Replaced shards are deleted later, so the free space of a drive only falls. */
     private void write(Drive target, long bytes) {
-        target.roomBytes -= bytes;
+        target.bytesForMoves -= bytes;
         addLoad(target, bytes);
     }
 

@@ -9,7 +9,7 @@ public final class CatalogueFormatter {
 
     public static String server(CatalogueServer server) {
         Long free = server.freeBytes();
-        return server.place()
+        return server.location()
                 + (server.databases().size() == 1 ? " (" + server.databases().getFirst() + ")" : "")
                 + ", " + new HumanReadableBytes(server.sizeBytes()) + " used"
                 + (free == null ? "" : ", " + new HumanReadableBytes(free) + " free") + ", " + server.copies();
@@ -17,7 +17,7 @@ public final class CatalogueFormatter {
 
     public static String standby(CatalogueServer.Standby standby) {
         Long lag = standby.lagBytes();
-        return standby.place() + ": " + standby.state() + (lag == null ? "" : ", lag " + new HumanReadableBytes(lag))
+        return standby.location() + ": " + standby.state() + (lag == null ? "" : ", lag " + new HumanReadableBytes(lag))
                 + (standby.note().isEmpty() ? "" : "; " + standby.note())
                 + (standby.state() == CatalogueServer.Standby.State.CONNECTED
                         ? " (grant pg_monitor to see its state and lag)"

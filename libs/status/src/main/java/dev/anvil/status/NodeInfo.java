@@ -265,7 +265,8 @@ public record NodeInfo(
                 .filter(server -> server.address().isEmpty())
                 .filter(server -> !server.isExternal() && server.host().equals(name) && roles.contains("metadata"))
                 .findFirst()
-                .map(server -> "The catalogue is in " + server.place() + ", and a drain does not move it. No object can"
+                .map(server -> "The catalogue is in " + server.location()
+                        + ", and a drain does not move it. No object can"
                         + " be read without it: run `anvil admin database move` there before you stop that node.");
     }
 

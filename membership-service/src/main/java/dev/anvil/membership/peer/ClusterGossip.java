@@ -54,6 +54,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Connects {@link FailureDetector}, which is a pure state machine, with the network and the registry. A background task
  * runs its steps.
+ *
+ * <p>The detector does no I/O. This class feeds it and carries out its decisions:
+ *
+ * <ul>
+ *   <li>The threads of libp2p pass received heartbeats and answers to pings to the detector. Heartbeats also carry the
+ *       requests of operators and the lost nodes, which go straight to the {@link NodeRegistry}.
+ *   <li>The task runs a {@link #step} every 100 ms, or less often while this peer is alone. A step advances the time of
+ *       the detector, copies its view of the other peers into the registry, and updates the connections to the
+ *       neighbours. It then executes the {@link FailureDetectorAction}s: it publishes a heartbeat, pings a peer, or
+ *       fetches the known peers.
+ * </ul>
+ *
+ * <p>One lock guards the detector. It is held only for calls of the detector, and not while a message is sent.
  */
 public final class ClusterGossip implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterGossip.class);

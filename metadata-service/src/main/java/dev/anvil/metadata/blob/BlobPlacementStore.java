@@ -173,13 +173,13 @@ public final class BlobPlacementStore {
                 (row, _) -> row.getString("outcome"),
                 """
                 with replaced as materialized (
-                    select place, replace_shards(
+                    select batch_index, replace_shards(
                         shards::new_blob, version, lost::integer[], retired, space, ?::interval, ?::interval) as outcome
                     from (
                         select * from unnest(?::text[], ?::integer[], ?::text[], ?::uuid[], ?::boolean[])
-                            with ordinality as given (shards, version, lost, retired, space, place)
-                        order by (shards::new_blob).blob_id, place) as sorted)
-                select outcome from replaced order by place""",
+                            with ordinality as given (shards, version, lost, retired, space, batch_index)
+                        order by (shards::new_blob).blob_id, batch_index) as sorted)
+                select outcome from replaced order by batch_index""",
                 SqlValues.interval(settings.commitAge()),
                 SqlValues.interval(settings.reclaimDelay()),
                 batch.stream()

@@ -31,7 +31,7 @@ public final class BlobReferenceFinder {
             union all values ('upload_part'), ('object_history') order by name""";
 
     private static final String VERSIONS = """
-            select v.ctid::text as place, v.bucket_id, v.key, v.version_id, null as upload_id, needed.blobs
+            select v.ctid::text as row_id, v.bucket_id, v.key, v.version_id, null as upload_id, needed.blobs
             from %s v cross join lateral (
                 select case
                     when v.blob_id is not null then array(select v.blob_id where v.blob_id = any (:blobs))
@@ -46,7 +46,7 @@ public final class BlobReferenceFinder {
     private static final String HISTORY = "(select ctid, (version).* from object_history)";
 
     private static final String UPLOADS = """
-            select p.ctid::text as place, p.bucket_id, u.key, null::uuid as version_id, p.upload_id, array[p.blob_id] as blobs
+            select p.ctid::text as row_id, p.bucket_id, u.key, null::uuid as version_id, p.upload_id, array[p.blob_id] as blobs
             from %s p join upload u on u.bucket_id = p.bucket_id and u.upload_id = p.upload_id
             where p.ctid > :from::tid and p.ctid < :to::tid and p.blob_id = any (:blobs)
             order by p.ctid limit :limit""";
@@ -142,7 +142,7 @@ public final class BlobReferenceFinder {
                 .param("from", from.tid())
                 .param("to", "(" + end + ",0)")
                 .param("limit", MAX_REFERENCES)
-                .query((row, _) -> new FoundRow(row.getString("place"), reference(row, inHistory)))
+                .query((row, _) -> new FoundRow(row.getString("row_id"), reference(row, inHistory)))
                 .list());
     }
 

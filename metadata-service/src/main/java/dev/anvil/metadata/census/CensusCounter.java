@@ -121,7 +121,7 @@ public final class CensusCounter {
                             topology = case when :whole then :topology end, counted = now(),
                             group_keys = :keys, group_blobs = :blobs, group_bytes = :bytes, degraded = :degraded,
                             drive_ids = :drives, drive_shards = :shards, drive_bytes = :shardBytes,
-                            needed_drives = :needed, repairs = :repairs, window_places = :places,
+                            needed_drives = :needed, repairs = :repairs, window_places = :permits,
                             weakest_waiting = :weakest::integer
                         where after_id = :after""")
                 .param("whole", isWhole)
@@ -147,7 +147,7 @@ public final class CensusCounter {
                         "needed",
                         tally.neededDrives().stream().map(DriveId::value).toArray(UUID[]::new))
                 .param("repairs", tally.blobs(BlobTally::isUnderRepair))
-                .param("places", occupancy.places())
+                .param("permits", occupancy.permits())
                 .param("weakest", occupancy.weakestWaiting())
                 .param("after", due.after())
                 .update();

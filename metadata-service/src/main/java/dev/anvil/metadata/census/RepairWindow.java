@@ -16,12 +16,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * repeated at growing intervals for as long as the blob needs it, so the fate of a task does not matter.
  */
 final class RepairWindow {
-    /** A large blob takes several places, because its repair takes longer. */
-    private static final long BYTES_PER_PLACE = 4 << 20;
+    /** A large blob takes several permits, because its repair takes longer. */
+    private static final long BYTES_PER_PERMIT = 4 << 20;
 
-    private static final int MAX_PLACES_PER_BLOB = 20;
+    private static final int MAX_PERMITS_PER_BLOB = 20;
 
-    /** A repair that is stuck gives up its places after this time, so that it does not block the others. */
+    /** A repair that is stuck gives up its permits after this time, so that it does not block the others. */
     private static final Duration MAX_STAY = Duration.ofMinutes(10);
 
     private static final Duration FIRST_REPETITION = Duration.ofSeconds(15);
@@ -29,7 +29,7 @@ final class RepairWindow {
 
     /**
      * @param damaged whether shards were reported as damaged. Such reports request repairs beside the window, and are
-     *     repeated for as long as the damage lasts, so a blob that cannot be repaired would never give up its places
+     *     repeated for as long as the damage lasts, so a blob that cannot be repaired would never give up its permits
      * @param requested when the repair was first requested or the damage last reported, or null
      */
     record Candidate(
@@ -39,8 +39,8 @@ final class RepairWindow {
             int spareShards,
             boolean damaged,
             @Nullable Instant requested) {
-        int places() {
-            return damaged ? 0 : (int) Math.min(MAX_PLACES_PER_BLOB, 1 + length / BYTES_PER_PLACE);
+        int permits() {
+            return damaged ? 0 : (int) Math.min(MAX_PERMITS_PER_BLOB, 1 + length / BYTES_PER_PERMIT);
         }
 
         /** The copy in a backup counts as just enough shards. */
@@ -59,10 +59,10 @@ final class RepairWindow {
     }
 
     /**
-     * @param places the places that the range takes now
+     * @param permits the permits that the range takes now, which the column {@code window_places} stores
      * @param weakestWaiting the fewest spare shards of a blob that has not entered the window, or null
      */
-    record Occupancy(int places, @Nullable Integer weakestWaiting) {}
+    record Occupancy(int permits, @Nullable Integer weakestWaiting) {}
 
     private final int size;
 
@@ -72,7 +72,7 @@ final class RepairWindow {
 
     /** The window is refilled when it is half empty, because each range that contributes has to be read. */
     boolean needsRefill(JdbcClient jdbc) {
-        return occupancyWithout(jdbc, new UUID(0, 0)).places() <= size / 2;
+        return occupancyWithout(jdbc, new UUID(0, 0)).permits() <= size / 2;
     }
 
     /** @param lastCount null if the drives have changed since the last count, so that every request is repeated */
@@ -83,14 +83,14 @@ final class RepairWindow {
         }
         List<Candidate> chosen = new ArrayList<>();
         List<Candidate> waiting = new ArrayList<>();
-        int places = 0;
+        int permits = 0;
         for (Candidate blob : candidates) {
             Instant requested = blob.requested();
             if (requested == null) {
                 waiting.add(blob);
                 continue;
             }
-            places += Duration.between(requested, now).abs().compareTo(MAX_STAY) < 0 ? blob.places() : 0;
+            permits += Duration.between(requested, now).abs().compareTo(MAX_STAY) < 0 ? blob.permits() : 0;
             if (lastCount == null || blob.roundAt(now) != blob.roundAt(lastCount)) {
                 chosen.add(blob);
             }
@@ -100,12 +100,12 @@ final class RepairWindow {
         Integer weakestWaiting = null;
         waiting.sort(Comparator.comparingInt(Candidate::spareShards));
         for (Candidate blob : waiting) {
-            if (others.places() + places >= size || blob.spareShards() > weakestElsewhere) {
+            if (others.permits() + permits >= size || blob.spareShards() > weakestElsewhere) {
                 weakestWaiting = blob.spareShards();
                 break;
             }
             chosen.add(blob);
-            places += blob.places();
+            permits += blob.permits();
         }
         if (!chosen.isEmpty()) {
             var _ = jdbc.sql("select request_repairs(?, ?, ?)")
@@ -115,7 +115,7 @@ final class RepairWindow {
                     .query()
                     .singleRow();
         }
-        return new Occupancy(places, weakestWaiting);
+        return new Occupancy(permits, weakestWaiting);
     }
 
     private static Occupancy occupancyWithout(JdbcClient jdbc, UUID range) {

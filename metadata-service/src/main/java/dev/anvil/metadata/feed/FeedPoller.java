@@ -94,7 +94,7 @@ final class FeedPoller {
             return database.list(
                     (row, _) -> waiting.get(row.getInt(1) - 1),
                     """
-                    select place from unnest(?::uuid[], ?::bigint[]) with ordinality as reader (bucket, reached, place)
+                    select reader_index from unnest(?::uuid[], ?::bigint[]) with ordinality as reader (bucket, reached, reader_index)
                     where has_events_after(bucket, reached)""",
                     waiting.stream().map(reader -> reader.bucket().value()).toArray(UUID[]::new),
                     waiting.stream().map(Reader::position).toArray(Long[]::new));

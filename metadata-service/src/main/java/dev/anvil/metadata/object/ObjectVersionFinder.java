@@ -39,7 +39,7 @@ public final class ObjectVersionFinder {
      * statistics were when the plan was made.
      */
     private static final String LOOK_UP = """
-            select asked.place, %s as ordinary, o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified,
+            select asked.batch_index, %s as ordinary, o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified,
                 o.checksums, o.attributes, o.tags, o.part_count, o.extras,
                 case
                     when asked.from_byte is null then null
@@ -49,7 +49,7 @@ public final class ObjectVersionFinder {
                     when o.part_count > 0
                         then pack_parts(o.bucket_id, o.commit_id, o.size, asked.from_byte, asked.length, asked.part)
                 end as layout
-            from (%s) as asked (bucket_id, key, from_byte, length, part, place)
+            from (%s) as asked (bucket_id, key, from_byte, length, part, batch_index)
             left join lateral (%s offset 0) o on true""";
 
     /** Without arrays, the statement starts faster. */
@@ -165,11 +165,11 @@ public final class ObjectVersionFinder {
         return database.statement(jdbc -> jdbc.sql(sql).params(parameters).query(rows -> {
             Answer[] answers = new Answer[count];
             while (rows.next()) {
-                int place = rows.getInt("place") - 1;
+                int index = rows.getInt("batch_index") - 1;
                 boolean found = rows.getObject("version_id") != null;
-                answers[place] = new Answer(
+                answers[index] = new Answer(
                         rows.getBoolean("ordinary"),
-                        found ? resolvedVersion(requests.get(place).key(), rows) : null);
+                        found ? resolvedVersion(requests.get(index).key(), rows) : null);
             }
             return List.of(answers);
         }));

@@ -51,7 +51,7 @@ class CatalogueCopiesReaderIT {
                         .containsExactly(new Standby("walreceiver", "", Standby.State.CONNECTED, null, false));
                 assertThat(read(primary, "hasty").copies()).isEqualTo("no visible synchronous copy");
                 CatalogueServer included = read(primary, "included");
-                assertThat(included.place()).isEqualTo("/data/postgres on node1");
+                assertThat(included.location()).isEqualTo("/data/postgres on node1");
                 assertThat(included.copies()).isEqualTo("1 of 3 synchronous copies");
                 assertThat(included.standbys())
                         .extracting(Standby::state)

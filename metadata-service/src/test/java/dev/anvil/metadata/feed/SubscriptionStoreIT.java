@@ -72,7 +72,7 @@ final class SubscriptionStoreIT {
     }
 
     @Test
-    void aTargetWithManyBucketsLeavesPlacesToOthers() throws InterruptedException {
+    void aTargetWithManyBucketsLeavesPermitsToOthers() throws InterruptedException {
         for (int number = 0; number < 7; number++) {
             BucketId other = catalogue.bucket(Versioning.OFF);
             subscribe(other, number < 6 ? SHOP : ORDERS);

@@ -52,7 +52,7 @@ public final class Invitations {
     synchronized byte[] create(Instant now, Duration validity, String invitedBy, BooleanSupplier condition)
             throws IOException {
         createFolder();
-        // Otherwise a deleted account could keep all places occupied.
+        // Otherwise the invitations of a deleted account could use up the limit of open ones.
         for (Path file : valid(now)) {
             if (find(file.getFileName().toString(), now).isEmpty()) {
                 Files.deleteIfExists(file);

@@ -43,7 +43,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Opens the configured folders as drives, initializes empty ones, and closes them all. */
+/**
+ * Opens the configured folders as drives, initializes empty ones, and closes them all.
+ *
+ * <p>The main danger is the empty folder of a disk that is not mounted: a new drive there would fill the disk below.
+ * Any disk may also be broken or hang, which must not keep the others from serving. {@link #openAll} therefore works in
+ * steps:
+ *
+ * <ol>
+ *   <li><b>Claim.</b> It locks each folder and reads its superblock. A missing folder is created only if no other
+ *       folder has a drive.
+ *   <li><b>Identify.</b> The first superblock gives the id of the node. {@link KnownFolders} tells which drive each
+ *       folder had before, and so which missing drive an empty folder replaces.
+ *   <li><b>Check.</b> An empty folder becomes a drive only if nothing suggests a missing mount. A second copy of a
+ *       drive is refused, and so is the drive of another node, unless the settings allow its adoption.
+ *   <li><b>Load.</b> Each drive loads on a thread of its own ({@link DriveLoad}). After {@link #LOAD_WAIT}, the start
+ *       continues while the slower ones load in the background.
+ * </ol>
+ *
+ * <p>Each folder ends as a {@link LocalDrive} that is open, loading or refused. The start fails only if all are
+ * refused. Later, different folders may be {@linkplain #reopen reopened} at the same time, but the caller must not work
+ * on one folder from two threads.
+ */
 @Component
 final class DriveOpener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DriveOpener.class);
@@ -405,7 +426,7 @@ final class DriveOpener implements AutoCloseable {
         try {
             FileSystemDriveDirectory directory = diskIn(folder);
             if (claim.superblock().isEmpty()) {
-                requirePlaceForNewDrive(folder, replacedIfEmpty.isPresent());
+                requireFolderForNewDrive(folder, replacedIfEmpty.isPresent());
             }
             Superblock superblock = superblockFor(claim, directory, node);
             if (!ids.add(superblock.drive())) {
@@ -468,7 +489,7 @@ final class DriveOpener implements AutoCloseable {
     }
 
     /** A missing disk is reported first, because its drive may have left a file in the bare mount point. */
-    private void requirePlaceForNewDrive(Path folder, boolean replacesAnother) throws IOException {
+    private void requireFolderForNewDrive(Path folder, boolean replacesAnother) throws IOException {
         Optional<Path> missing = knownDrives.missingMount(folder);
         if (missing.isPresent()) {
             throw new DriveRefused("no disk is mounted at " + missing.get() + ", but the last drive in " + folder

@@ -73,7 +73,7 @@ record IndexFolders(Optional<Path> root, boolean automatic) {
         return Optional.of(parent);
     }
 
-    /** Returns the warning for a drive that keeps its index, if an operator has chosen another place for it. */
+    /** Returns the warning for a drive that keeps its index, if an operator has chosen another folder for it. */
     Optional<String> warningIfUnused() {
         return root.filter(_ -> !automatic)
                 .map(folder -> "the disk of " + folder + " has failed or lacks space, so the index is on the drive"

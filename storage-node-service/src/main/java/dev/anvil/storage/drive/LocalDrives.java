@@ -40,7 +40,7 @@ public final class LocalDrives {
 
     /**
      * Returns the drives whose ids are known, because they belong to the region even if they are not open. A drive that
-     * has changed its place is also remembered for its former folder, which does not count.
+     * has moved is also remembered for its former folder, which does not count.
      */
     Map<DriveId, LocalDrive> known() {
         Map<DriveId, LocalDrive> known = new LinkedHashMap<>();

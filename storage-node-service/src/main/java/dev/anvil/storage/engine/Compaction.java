@@ -49,7 +49,9 @@ import java.util.stream.Collectors;
 final class Compaction {
     private static final long COMMIT_EVERY_BYTES = 8 << 20;
 
-    /** After a mass deletion, the rest of the maintenance gets its turn in between. */
+    /**
+     * One call drops segments for only this many rounds, so that a mass deletion does not hold up other maintenance.
+     */
     private static final int MAX_DROP_ROUNDS = 8;
 
     /** How many segments are considered if the best ones do not fit in the free space. */
@@ -216,7 +218,7 @@ final class Compaction {
         for (List<ShardRecord> piece :
                 split(live.stream().filter(record -> record.slot() >= 0).toList())) {
             readAhead.prefetch(piece);
-            // This waits for the whole piece.
+            // Reading the last record waits until the prefetch has loaded the whole piece.
             var _ = read(victim, piece.getLast());
             if (!pacer.proceed()) {
                 return false;

@@ -81,7 +81,10 @@ public final class Drive implements AutoCloseable {
     /** The minimum delay before a scrub, so that it does not compete with the reads after a start. */
     private static final Duration MIN_SCRUB_DELAY = Duration.ofSeconds(10);
 
-    /** This part of a drive is about twice the largest headroom, below which writes cost history (ADR 67). */
+    /**
+     * Freeing space becomes urgent when less than 1/25 of the size of the segments is free. That is about twice the
+     * largest headroom, below which writes delete history (ADR 67).
+     */
     private static final int LOW_SPACE_DIVISOR = 25;
 
     private static final String PROBE_FILE = "latency-probe";
@@ -123,12 +126,15 @@ public final class Drive implements AutoCloseable {
     private final ReentrantLock superblockLock = new ReentrantLock();
 
     private volatile Superblock superblock;
-    /** Is older than {@link #superblock} while the disk is too full to store that. */
+    /** The superblock on the disk. It is older than {@link #superblock} while the disk is too full for a write. */
     private Superblock storedSuperblock;
 
     private volatile Optional<CatalogueStamp> reportedStamp = Optional.empty();
 
-    /** The epoch at the last change. The superblock follows the reported epochs until it has a higher one. */
+    /**
+     * The epoch of the catalogue at the last write to this drive. The maintenance stores the reported epochs in the
+     * superblock until that has a higher one ({@link #noteEpoch}).
+     */
     private volatile long epochOfChange = -1;
 
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -182,11 +188,13 @@ public final class Drive implements AutoCloseable {
             damageAtStart = recovery.run(listing.segments());
             measureSpace();
         } catch (IOException | RuntimeException | Error e) {
-            // The node opens a failed drive again and again, and each attempt would leave its files open.
+            // The index is closed here, because the node opens a failed drive again and again, and each attempt would
+            // leave its files open.
             store.close();
             throw e;
         }
-        // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
+        // The last segments may have been dropped, and their numbers must not be used again: deletions in a new segment
+        // with such a number would count as wiped already.
         log.reserveNumber(Math.max(index.totals().lastSegment, wiped.value() - 1));
         // A sync costs a rotating disk as much time as several megabytes.
         long syncEveryBytes = directory.isRotating() ? 8 * settings.syncEveryBytes() : settings.syncEveryBytes();
@@ -330,7 +338,10 @@ public final class Drive implements AutoCloseable {
         return damageAtStart;
     }
 
-    /** Callers charge their reads, writes and deletions to it. The drive charges only its own background work. */
+    /**
+     * Returns the budget of the disk, to which callers charge their reads, writes and deletions. The drive charges only
+     * its own background work.
+     */
     public DiskBudget budget() {
         return directory.space().budget();
     }
@@ -703,7 +714,8 @@ public final class Drive implements AutoCloseable {
         discardOpenShards();
         commits.commit();
         boolean worked = !health.isFailed();
-        // Clients may still be writing. They must neither wait for a sync nor begin another segment.
+        // Clients may still be writing. The drive is marked as failed, so that they neither wait for a sync nor begin
+        // another segment.
         lock.lock();
         try {
             var _ = health.fail("a request", new IOException("the drive is closed"));

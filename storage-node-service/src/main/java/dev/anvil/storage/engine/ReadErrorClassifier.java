@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * fails too, or if there are too many such sectors.
  */
 final class ReadErrorClassifier {
-    /** More new unreadable places within {@link #PERIOD} indicate that the drive is failing. */
+    /** More new unreadable locations within {@link #PERIOD} indicate that the drive is failing. */
     static final int MAX_ERRORS = 100;
 
     static final Duration PERIOD = Duration.ofHours(1);
@@ -74,7 +74,7 @@ final class ReadErrorClassifier {
     }
 
     /**
-     * Records an unreadable place. Returns if only this place is affected.
+     * Records an unreadable location. Returns if only this location is affected.
      *
      * @throws StorageFailure.DriveFailed if the drive as a whole has failed
      */

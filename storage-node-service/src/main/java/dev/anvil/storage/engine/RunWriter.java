@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * sender with its next unit, or with the seal.
  */
 final class RunWriter {
-    /** A seek then takes an eighth of the disk's time. */
+    /** The length of a full run. With runs of this length, seeks take an eighth of the disk's time. */
     static final int RUN_BYTES = 8 << 20;
 
     static final Duration MAX_PAUSE = Duration.ofSeconds(3);
@@ -65,12 +65,15 @@ final class RunWriter {
     private final ReentrantLock runLock = new ReentrantLock(true);
     private final Map<ShardId, GatheredShard> shards = new HashMap<>();
 
-    /** The shards whose seals wait for their turn. A deletion would not find them in the log. */
+    /**
+     * The shards whose seals wait for their turn. {@link #discard} needs this map, because a deletion would not find
+     * these shards in the log.
+     */
     private final Map<ShardId, GatheredShard> finishing = new ConcurrentHashMap<>();
 
     private int gatheredUnits;
 
-    /** Includes the units of runs that wait for the disk. */
+    /** The units that occupy a buffer: the gathered ones, and those of runs that wait for the disk. */
     private int heldUnits;
 
     private final AtomicInteger waitingRuns = new AtomicInteger();
@@ -185,7 +188,10 @@ final class RunWriter {
         return lastRun;
     }
 
-    /** Keeps other runs out of the log meanwhile. Small shards still get in, because a short gap costs no seek. */
+    /**
+     * Executes the appends while no other run can enter the log. Small shards still get in, because a short gap costs
+     * no seek.
+     */
     void asOneRun(Runnable appends) {
         runLock.lock();
         try {
@@ -211,11 +217,14 @@ final class RunWriter {
         }
     }
 
-    /** The last eighth of the buffers takes the units that arrive until the disk has freed others. */
+    /**
+     * Submits the longest run when seven eighths of the buffers hold gathered units. The last eighth takes the units
+     * that arrive while the disk writes that run.
+     */
     private void makeRoom() {
         if (gatheredUnits > buffers.perDrive() * 7 / 8) {
             submit(Collections.max(shards.values(), Comparator.comparingInt(shard -> shard.run.size())));
-            // Maintenance may be busy with a long compaction.
+            // The maintenance usually writes the runs of paused uploads, but it may be busy with a long compaction.
             writePaused();
         }
     }

@@ -130,7 +130,7 @@ final class Scrub {
             }
             progress = new ScrubProgress(0, 0, clock.instant());
         } finally {
-            // Also saved if the drive fails. Otherwise the next scrub would fail at the same place.
+            // Also saved if the drive fails. Otherwise the next scrub would fail at the same position.
             save();
         }
     }
@@ -176,7 +176,7 @@ final class Scrub {
     }
 
     private void verify(Segment segment, ShardRecord unit, UncachedBlocks blocks) {
-        // Reading damaged places again takes long and has no benefit.
+        // Reading damaged sectors again takes long and has no benefit.
         if (quarantine.contains(unit.shard())) {
             return;
         }

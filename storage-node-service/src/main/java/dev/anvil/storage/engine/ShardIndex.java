@@ -34,7 +34,7 @@ final class ShardIndex {
 
     static final int CHECKPOINT_SEGMENTS = 16;
 
-    /** Fewer rows are replayed quickly even if each needs a seek, so they are not worth a periodic checkpoint. */
+    /** A periodic checkpoint needs this many changed rows. A start replays fewer quickly, even if each needs a seek. */
     private static final int FEW_ROWS = 1_000;
 
     private static final long CHECKPOINT_SECONDS = 10;
@@ -54,7 +54,10 @@ final class ShardIndex {
     /** The totals at the beginning of the latest checkpoint. The store contains nothing newer. */
     private volatile IndexTotals checkpointed = totals;
 
-    /** The totals with which the index had no dead ranges. Every update replaces the totals. */
+    /**
+     * The instance of {@link #totals} at a time when the index had no dead ranges. An update of rows replaces that
+     * instance, so there are still none while both fields are identical.
+     */
     private volatile @Nullable IndexTotals wiped;
 
     private volatile boolean outOfSpace;
@@ -97,7 +100,7 @@ final class ShardIndex {
         return find(record.shard()).locationOf(record.slot()) == record.location();
     }
 
-    /** Returns a number that includes all updates that a lookup has seen. */
+    /** Waits for a running update, so that the result includes every update that a lookup has already seen. */
     synchronized long liveBytesOf(Segment segment) {
         return segment.liveBytes();
     }
@@ -247,7 +250,10 @@ final class ShardIndex {
         return outOfSpace && rows.size() >= MAX_ROWS;
     }
 
-    /** A start must get further than {@link #isFull()}, because the drive had accepted all records up to there. */
+    /**
+     * Returns whether a start must give up its replay. The limit is higher than that of {@link #isFull()}, because the
+     * drive has accepted records up to that one, and the start must replay them all.
+     */
     boolean isTooFullToReplay() {
         return outOfSpace && rows.size() >= 4 * MAX_ROWS;
     }

@@ -42,12 +42,12 @@ class ReadErrorClassifierTest {
     }
 
     /** Returns the position of a record's payload in its segment. */
-    private static long placeOf(int record) {
+    private static long offsetOf(int record) {
         return RecordHeader.SIZE + record * RECORD + UNIT / 2;
     }
 
     private void damageSector(int record) {
-        fixture.disk.damageSector(Segment.nameOf(1), placeOf(record));
+        fixture.disk.damageSector(Segment.nameOf(1), offsetOf(record));
     }
 
     @Test
@@ -159,7 +159,7 @@ class ReadErrorClassifierTest {
         fixture.disk.flipBit(Segment.nameOf(1), fixture.disk.content(Segment.nameOf(1)).length - 1);
         damageSector(3);
         int last = (shards.size() - 1) / PER_SEGMENT + 1;
-        fixture.disk.damageSector(Segment.nameOf(last), placeOf(0));
+        fixture.disk.damageSector(Segment.nameOf(last), offsetOf(0));
         fixture.restart();
 
         assertThat(fixture.drive.damageAtStart()).hasSize(2);

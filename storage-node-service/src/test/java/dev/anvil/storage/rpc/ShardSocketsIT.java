@@ -8,12 +8,12 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.FetchedUnit;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.blob.peer.GrpcDrivesClient;
 import dev.anvil.blob.peer.ShardSockets;
 import dev.anvil.model.CatalogueStamp;
@@ -206,7 +206,7 @@ class ShardSocketsIT {
     void abortedWriteLeavesNoShard() throws Exception {
         ShardPlacement stored = openSocket();
         ShardId shard = newShard();
-        ShardWriter writer = drives.write(drive, shard, TIMEOUT, Patience.unlimited());
+        ShardWriter writer = drives.write(drive, shard, TIMEOUT, SilenceTimer.unlimited());
         writer.append(content, 0, UNIT);
         writer.abort();
 
@@ -285,7 +285,7 @@ class ShardSocketsIT {
                 () -> Optional.of(stamp));
         var _ = openSocket();
         network.set(Fault.HANG);
-        ShardWriter writer = drives.write(drive, newShard(), TIMEOUT, Patience.unlimited());
+        ShardWriter writer = drives.write(drive, newShard(), TIMEOUT, SilenceTimer.unlimited());
         AtomicInteger accepted = new AtomicInteger();
 
         assertThatThrownBy(() -> {
@@ -300,7 +300,7 @@ class ShardSocketsIT {
     @Test
     void stoppingNodeCompletesAShardThatHasBegun() throws Exception {
         var _ = openSocket();
-        ShardWriter writer = drives.write(drive, newShard(), TIMEOUT, Patience.unlimited());
+        ShardWriter writer = drives.write(drive, newShard(), TIMEOUT, SilenceTimer.unlimited());
         for (int i = 0; i < 10; i++) {
             writer.append(content, 0, UNIT);
         }
@@ -394,7 +394,7 @@ class ShardSocketsIT {
 
     private ShardPlacement write(int length) throws Exception {
         ShardId shard = newShard();
-        ShardWriter writer = drives.write(drive, shard, TIMEOUT, Patience.unlimited());
+        ShardWriter writer = drives.write(drive, shard, TIMEOUT, SilenceTimer.unlimited());
         try {
             int offset = 0;
             for (; length - offset > UNIT; offset += UNIT) {

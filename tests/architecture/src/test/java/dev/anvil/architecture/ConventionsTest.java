@@ -229,7 +229,7 @@ class ConventionsTest {
                 .check(AnvilClasses.ALL);
     }
 
-    /** The gateway measures all other responses, and takes places for their size. */
+    /** The gateway measures all other responses, and takes permits for their size. */
     @Test
     void onlyTheContentOfObjectsIsStreamed() {
         Set<String> streaming =

@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 @RunsIn(Level.BROKERS)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrokersIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int KEYS = 5;
     private static final int VERSIONS = 6;
 
@@ -107,7 +107,7 @@ class BrokersIT {
             awaitMessages(broker, VERSIONS);
         }
         write(type, VERSIONS);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(() -> assertThat(metrics())
                         .containsPattern("anvil_events_lag_seconds\\{[^}]*\"" + type + "/uploads\"[^}]*} [1-9]"));
@@ -150,7 +150,7 @@ class BrokersIT {
     }
 
     private static void awaitMessages(TestBroker broker, int versions) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(2))
                 .ignoreException(IOException.class)
                 .untilAsserted(() -> {
@@ -169,7 +169,7 @@ class BrokersIT {
     }
 
     private void awaitStatus(String pattern) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(3))
                 .untilAsserted(() -> assertThat(instance.anvil("admin", "events", "status")
                                 .succeeded()

@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 @RunsIn(Level.SITES)
 class RandomChangesIT {
     private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("anvil.campaign.seconds", 0));
-    private static final Duration PATIENCE = Duration.ofSeconds(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
     private static final int CLIENTS_PER_SITE = 3;
 
     /** On average before each fault, and at most during it. So a slow start does not add to the work of a round. */
@@ -100,7 +100,7 @@ class RandomChangesIT {
 
         void setDiskFull(boolean full) {
             new RegionalDatabase(suite).setDiskFull(full);
-            Waiting.until("the site has noticed that its disk is full: " + full, PATIENCE, () -> isDiskFull() == full);
+            Waiting.until("the site has noticed that its disk is full: " + full, TIMEOUT, () -> isDiskFull() == full);
         }
 
         private boolean isDiskFull() {
@@ -282,7 +282,7 @@ class RandomChangesIT {
         }
         Waiting.until(
                 "restores and merges have ended",
-                PATIENCE,
+                TIMEOUT,
                 () -> sites.stream().noneMatch(site -> buckets.stream().anyMatch(site.reader()::hasRunningChange)));
     }
 
@@ -335,7 +335,7 @@ class RandomChangesIT {
         try {
             Waiting.until(
                     "everything is copied from the " + site.name + " site",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> database.versionsToReplicate().isEmpty());
         } catch (AssertionError e) {
             throw new AssertionError("not copied: " + database.versionsToReplicate(), e);

@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 @RunsIn(Level.SITES)
 class ReplicationIT {
     private static final String BUCKET = "shared";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String FIRST_ADDRESS = "127.0.0.1:" + FreePorts.one();
     private static final String SECOND_ADDRESS = "127.0.0.1:" + FreePorts.one();
 
@@ -164,7 +164,7 @@ class ReplicationIT {
         assertThat(isReadable(inFirst, bucket, "size-3000000")).isFalse();
         replicate(bucket, second, first);
         for (int size : new int[] {10, 100_000, 3_000_000}) {
-            Waiting.until("size " + size + " is back", PATIENCE, () -> isReadable(inFirst, bucket, "size-" + size));
+            Waiting.until("size " + size + " is back", TIMEOUT, () -> isReadable(inFirst, bucket, "size-" + size));
         }
     }
 
@@ -200,7 +200,7 @@ class ReplicationIT {
         assertThat(versions(bucket, inFirst)).isNotEmpty();
         Waiting.until(
                 "both sites have the same versions of " + bucket,
-                PATIENCE,
+                TIMEOUT,
                 () -> versions(bucket, inFirst).equals(versions(bucket, inSecond)));
     }
 
@@ -208,7 +208,7 @@ class ReplicationIT {
     private static void awaitCopies(String bucket, Instance from) {
         Waiting.until(
                 "everything is copied from " + bucket,
-                PATIENCE,
+                TIMEOUT,
                 () -> from.anvil("admin", "replications", "list")
                         .succeeded()
                         .output()

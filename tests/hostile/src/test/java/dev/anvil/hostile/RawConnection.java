@@ -80,16 +80,16 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** Returns the status of an HTTP/1.1 response, or 0 if the connection was closed or no response arrived in time. */
-    int status(Duration patience) throws IOException {
-        String line = firstLine(patience);
+    int status(Duration timeout) throws IOException {
+        String line = firstLine(timeout);
         boolean http = line.startsWith("HTTP/1.1 ") && line.length() >= 12;
         return http ? Integer.parseInt(line.substring(9, 12)) : 0;
     }
 
     /** Returns the status line and the headers of a response, or what arrived of them in time. */
-    String responseHead(Duration patience) throws IOException {
+    String responseHead(Duration timeout) throws IOException {
         StringBuilder head = new StringBuilder();
-        for (String line = firstLine(patience); !line.isEmpty(); line = firstLine(patience)) {
+        for (String line = firstLine(timeout); !line.isEmpty(); line = firstLine(timeout)) {
             head.append(line).append('\n');
             socket.getInputStream().skipNBytes(1);
         }
@@ -97,8 +97,8 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** Reads a response without a body in large pieces, so that an attacker needs less time for it than the server. */
-    void skipResponseHead(Duration patience) throws IOException {
-        socket.setSoTimeout((int) patience.toMillis());
+    void skipResponseHead(Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
         byte[] piece = new byte[1_024];
         for (String head = ""; !head.endsWith("\r\n\r\n"); ) {
             int count = socket.getInputStream().read(piece);
@@ -109,8 +109,8 @@ final class RawConnection implements AutoCloseable {
         }
     }
 
-    private String firstLine(Duration patience) throws IOException {
-        socket.setSoTimeout((int) patience.toMillis());
+    private String firstLine(Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
         InputStream in = socket.getInputStream();
         StringBuilder line = new StringBuilder();
         try {

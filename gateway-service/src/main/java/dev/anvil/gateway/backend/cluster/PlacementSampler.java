@@ -31,7 +31,9 @@ final class PlacementSampler {
 
     private static final int DRAWS_OF_ESTIMATE = 400;
 
-    /** The samples for one {@link Room} list each drive about eight times, so this is enough for 3,000 drives. */
+    /**
+     * The samples for one {@link UsableCapacity} list each drive about eight times, so this is enough for 3,000 drives.
+     */
     private static final int MAX_CACHED_DRIVES = 25_000;
 
     /**

@@ -5,7 +5,7 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 import dev.anvil.admin.v1.GetSpaceRequest;
 import dev.anvil.admin.v1.SpaceDescription;
 import dev.anvil.admin.v1.SpaceDescriptionOrBuilder;
-import dev.anvil.gateway.backend.cluster.RoomCalculator.Rooms;
+import dev.anvil.gateway.backend.cluster.UsableCapacityCalculator.Capacities;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
 import dev.anvil.model.DriveId;
@@ -29,7 +29,8 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
     private final Supplier<ClusterView> views;
     private final PlacementViewSource placement;
     private final CensusCatalogueBlockingStub census;
-    private final RoomCalculator calculator = new RoomCalculator(RoomCalculator.OWN_THREAD, Duration.ofSeconds(1));
+    private final UsableCapacityCalculator calculator =
+            new UsableCapacityCalculator(UsableCapacityCalculator.OWN_THREAD, Duration.ofSeconds(1));
 
     SpaceReporter(Supplier<ClusterView> views, PlacementViewSource placement, Channel metadata) {
         this.views = views;
@@ -49,24 +50,24 @@ public final class SpaceReporter implements Supplier<SpaceDescription> {
                 .setHistoryBytes((long) (scale * counted.getHistoryBytes()))
                 .setParityBytes((long) (scale * counted.getParityBytes()))
                 .setDeletedBytes((long) (scale * counted.getDeletedBytes()));
-        Rooms rooms = rooms(placement.current(), view);
-        Room room = rooms.large();
-        // Garbage adds to the room, but is not shown as free.
+        Capacities capacities = capacities(placement.current(), view);
+        UsableCapacity large = capacities.large();
+        // Garbage adds to the usable capacity, but is not shown as free.
         long garbage = sum(view, drive -> drive.bytesUntilFull() - drive.space().usableBytes());
         return space.setGarbageBytes(Math.max(0, used - shardBytes(space)))
                 .setIndexBytes(sum(view, drive -> drive.space().indexBytes()))
                 .setPreparedBytes(sum(view, drive -> drive.space().preparedBytes()))
-                .setRoomBytes(room.objectBytes())
-                .setWeakRoomBytes(room.objectBytes() - room.protectedBytes())
-                .setUnusableBytes(Math.max(0, room.unusableBytes() - garbage))
-                .setRoomForSmallBytes(rooms.small().objectBytes())
+                .setRoomBytes(large.objectBytes())
+                .setWeakRoomBytes(large.objectBytes() - large.protectedBytes())
+                .setUnusableBytes(Math.max(0, large.unusableBytes() - garbage))
+                .setRoomForSmallBytes(capacities.small().objectBytes())
                 .build();
     }
 
-    private Rooms rooms(PlacementView drives, ClusterView view) {
-        Map<DriveId, Long> free = Room.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull);
+    private Capacities capacities(PlacementView drives, ClusterView view) {
+        Map<DriveId, Long> free = UsableCapacity.freeBytes(view, NodeState::mayAnswer, DriveView::bytesUntilFull);
         Set<DriveId> slow = free.keySet().stream().filter(view::isSlow).collect(Collectors.toSet());
-        return calculator.rooms(drives, free, slow);
+        return calculator.capacities(drives, free, slow);
     }
 
     private static long shardBytes(SpaceDescriptionOrBuilder space) {

@@ -7,8 +7,8 @@
  * <ul>
  *   <li>Only a write costs history on full drives, and only if that helps. A history that was shortened is reported
  *       (HistorySpaceGuardTest, HistoryIT, FullDrivesIT, NearlyFullStoreIT).
- *   <li>The room that the status promises is what fits until the first 507, with any mix of drives, also beside a slow
- *       one (RoomTest, NearlyFullStoreIT).
+ *   <li>The usable capacity that the status promises is what fits until the first 507, with any mix of drives, also
+ *       beside a slow one (UsableCapacityTest, NearlyFullStoreIT).
  * </ul>
  */
 @NullMarked

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class EventSender implements BackgroundTask.Work, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
 
-    /** The catalogue lets one target have only a few of these places. */
+    /** The catalogue lets one target have only a few of these concurrent deliveries. */
     private static final int CONCURRENCY = 128;
 
     private static final Duration WAIT = Duration.ofSeconds(20);

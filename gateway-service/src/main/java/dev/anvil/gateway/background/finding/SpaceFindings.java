@@ -95,7 +95,7 @@ final class SpaceFindings {
 
     static Optional<Finding> ofCatalogue(CatalogueServer server, boolean isFull, DriveSpace drives) {
         String advice =
-                "Enlarge the disk of " + server.place() + ", or delete other files from it. More drives do not help.";
+                "Enlarge the disk of " + server.location() + ", or delete other files from it. More drives do not help.";
         if (isFull) {
             return Optional.of(new Finding(
                     Kind.CATALOGUE_SPACE_LOW,

@@ -508,7 +508,7 @@ final class RedundancyAssessment {
     private static void addMembers(CatalogueServer server, List<Finding> findings) {
         if (lacksMembers(server)) {
             String reasons = server.unreadyMembers().stream()
-                    .map(member -> member.place() + ": "
+                    .map(member -> member.location() + ": "
                             + (member.note().isEmpty() ? "its copy is not up to date" : member.note()) + ". ")
                     .collect(Collectors.joining());
             findings.add(

@@ -91,16 +91,16 @@ final class Replicator {
 
     /** The work of the background task. */
     LeasedQueueConsumer<UnreplicatedVersion> work() {
-        ReplicationPlaces places = new ReplicationPlaces(queue, concurrency);
+        ReplicationPermits permits = new ReplicationPermits(queue, concurrency);
         return new LeasedQueueConsumer<>(
                 "replication",
-                concurrency * ReplicationPlaces.MAX_BUSY_STORES,
-                (limit, mayWait) -> places.lease(limit, LEASE, mayWait),
+                concurrency * ReplicationPermits.MAX_BUSY_STORES,
+                (limit, mayWait) -> permits.lease(limit, LEASE, mayWait),
                 version -> {
                     try {
                         copyKey(version);
                     } finally {
-                        places.release(version);
+                        permits.release(version);
                     }
                 },
                 this::describe);

@@ -21,7 +21,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** S3 clients of other stores, which share their connections. Nothing is created before the first use. */
 final class TargetClients implements AutoCloseable {
-    private static final int MAX_CONNECTIONS = ReplicationSettings.MAX_CONCURRENCY * ReplicationPlaces.MAX_BUSY_STORES;
+    private static final int MAX_CONNECTIONS = ReplicationSettings.MAX_CONCURRENCY * ReplicationPermits.MAX_BUSY_STORES;
     private static final int MAX_CLIENTS = 1_000;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);

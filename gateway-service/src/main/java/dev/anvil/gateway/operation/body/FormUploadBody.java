@@ -48,8 +48,9 @@ public final class FormUploadBody implements RequestBody, AutoCloseable {
     @Override
     public BodyStream open(Set<Checksum.Algorithm> additional) {
         RequiredBodyDigests digests = new RequiredBodyDigests(declared, additional);
-        DigestPipeline pipeline =
-                pace.isCrowded() ? DigestPipeline.inline(digests.all()) : new ParallelDigests(pool, digests.all());
+        DigestPipeline pipeline = pace.isUnderMemoryPressure()
+                ? DigestPipeline.inline(digests.all())
+                : new ParallelDigests(pool, digests.all());
         opened = new DigestVerifyingStream(file, declared, digests, pipeline, pace);
         return opened;
     }

@@ -151,7 +151,7 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
         requireUnopened();
         RequiredBodyDigests digests = new RequiredBodyDigests(declared, additional);
         List<Digest> all = digests.all();
-        boolean large = declared.length().orElse(0) >= MIN_PARALLEL_BYTES && !pace().isCrowded();
+        boolean large = declared.length().orElse(0) >= MIN_PARALLEL_BYTES && !pace().isUnderMemoryPressure();
         try {
             InputStream raw = source.open();
             DigestPipeline pipeline = large ? new ParallelDigests(pool, all) : DigestPipeline.inline(all);

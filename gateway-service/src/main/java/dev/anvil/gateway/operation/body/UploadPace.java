@@ -5,7 +5,7 @@ public interface UploadPace {
     /** For bodies that keep their permit. */
     UploadPace NONE = new UploadPace() {
         @Override
-        public boolean isCrowded() {
+        public boolean isUnderMemoryPressure() {
             return false;
         }
 
@@ -14,10 +14,10 @@ public interface UploadPace {
     };
 
     /** Returns whether the upload should use small buffers. The answer does not change during a request. */
-    boolean isCrowded();
+    boolean isUnderMemoryPressure();
 
     /**
-     * Throws {@code SlowDown} if the body is large and there is no room for another slow upload.
+     * Throws {@code SlowDown} if the body is large and there is no spare capacity for another slow upload.
      *
      * @param heldBytes the memory that the reader keeps while it waits for the body
      */

@@ -38,7 +38,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Reads the content of objects from their blobs. If the drives have too few shards, it tries the backups. */
+/**
+ * Reads the content of objects from their blobs. If the drives have too few shards, it tries the backups.
+ *
+ * <p>A read writes the parts of a version in order, and {@link Progress} holds the position of the next byte. Whatever
+ * interrupts the read of a blob, it continues from that position:
+ *
+ * <ul>
+ *   <li><b>The client is behind.</b> A {@link PacedOutput} has refused bytes. {@link ClientIsBehind} then ends the read
+ *       of the blob, which frees its buffers and its calls to the drives while the download waits. Afterwards the first
+ *       units are read one by one, because the client is likely to fall behind again.
+ *   <li><b>The shards have moved.</b> If drives report missing shards, the layout is looked up again, and the read
+ *       continues with the new one.
+ *   <li><b>Too few shards remain.</b> The rest of the blob comes from a backup. If no backup has it, the object counts
+ *       as lost only if the drives and the catalogue both confirm that. Otherwise the client is told to retry.
+ * </ul>
+ *
+ * <p>The {@link PinRenewer} keeps the blobs of a long read from being deleted. Thread-safe: the state of a read belongs
+ * to its call.
+ */
 @Component
 public final class ContentReader {
     private static final Logger LOG = LoggerFactory.getLogger(ContentReader.class);
@@ -47,13 +65,13 @@ public final class ContentReader {
     /** How often a read follows the shards of one blob. During a slow read, they can be rewritten and then moved. */
     private static final int MAX_LAYOUT_CHANGES = 4;
 
-    /** Smaller downloads are accepted without room for parking them. */
+    /** Smaller downloads are accepted even if there is no spare capacity for parking them. */
     private static final int LARGE_BYTES = 1 << 20;
 
     /** A client that was behind must take this many units in time before the gateway reads ahead for it again. */
     private static final int SINGLE_UNITS = 16;
 
-    /** The same for a new client in a crowd: more units than its socket takes. */
+    /** Under memory pressure, a new client must first take this many units, which is more than its socket holds. */
     private static final int FIRST_SINGLE_UNITS = 4;
 
     /** A read from a backup holds as much memory as one from the drives, which has a stripe and reads ahead. */
@@ -144,8 +162,8 @@ public final class ContentReader {
         Progress progress = new Progress(range, out);
         if (out instanceof PacedOutput paced) {
             if (range.length() > LARGE_BYTES) {
-                paced.requireRoom();
-                progress.singleUnits = paced.isCrowded() ? FIRST_SINGLE_UNITS : 0;
+                paced.requireSpareCapacity();
+                progress.singleUnits = paced.isUnderMemoryPressure() ? FIRST_SINGLE_UNITS : 0;
             }
             progress.paceBy(paced, layoutBytes(version));
         }

@@ -5,11 +5,11 @@ import java.nio.ByteBuffer;
 
 /** An output for content that lets the reader release its buffers while the client is behind. */
 public interface PacedOutput {
-    /** Throws {@code SlowDown} if there is no room for another slow download. */
-    void requireRoom();
+    /** Throws {@code SlowDown} if there is no spare capacity for another slow download. */
+    void requireSpareCapacity();
 
     /** Returns whether so many clients are slow that reading ahead for a new one would probably be in vain. */
-    boolean isCrowded();
+    boolean isUnderMemoryPressure();
 
     /** Takes all bytes or a part. After false, the caller must release its buffers and call {@link #awaitClient}. */
     boolean offer(ByteBuffer[] units) throws IOException;

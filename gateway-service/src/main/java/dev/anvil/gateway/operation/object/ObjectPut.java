@@ -72,7 +72,7 @@ public final class ObjectPut {
     public static final long MAX_BYTES = 5L << 30;
 
     /** The stripe of an upload that begins while many slow ones fill the memory. */
-    private static final int CROWDED_STRIPE_BYTES = 128 << 10;
+    private static final int SMALL_STRIPE_BYTES = 128 << 10;
 
     private static final int OPEN_SHARDS_BYTES = 16 << 10;
 
@@ -293,11 +293,11 @@ public final class ObjectPut {
         space.makeRoom(expectedBytes, () -> content.opener().apply(computed));
         try (BodyStream body = content.opener().apply(computed);
                 InputStream metered = quotas.meter(bucket, content.length().orElse(0), body)) {
-            int stripeBytes =
-                    body.pace().isCrowded() && content.length().orElse(MAX_BYTES) > BlobIoSettings.DEFAULT.smallBytes()
-                            ? CROWDED_STRIPE_BYTES
-                            : Integer.MAX_VALUE;
-            body.pace().allowParking(heldBytes(content, body.pace().isCrowded(), dataKey != null));
+            int stripeBytes = body.pace().isUnderMemoryPressure()
+                            && content.length().orElse(MAX_BYTES) > BlobIoSettings.DEFAULT.smallBytes()
+                    ? SMALL_STRIPE_BYTES
+                    : Integer.MAX_VALUE;
+            body.pace().allowParking(heldBytes(content, body.pace().isUnderMemoryPressure(), dataKey != null));
             BlobLayout blob = writeBlob(metered, expectedBytes, dataKey, stripeBytes);
             BodyDigests digests = blob == null ? body.digests() : verify(body, blob, dataKey != null);
             List<StoredChecksum> checksums = content.storedChecksums().stream()
@@ -316,11 +316,11 @@ public final class ObjectPut {
     }
 
     /** Returns the memory of an upload while it waits for its client. */
-    private long heldBytes(NewContent content, boolean crowded, boolean encrypted) {
+    private long heldBytes(NewContent content, boolean memoryPressure, boolean encrypted) {
         int dataUnits =
                 views.current().schemeForWriting().map(RedundancyScheme::data).orElse(1);
-        long stripe = crowded
-                ? CROWDED_STRIPE_BYTES
+        long stripe = memoryPressure
+                ? SMALL_STRIPE_BYTES
                 : (long) dataUnits * BlobIoSettings.DEFAULT.unitBytes() + BodyBufferPool.BLOCK_BYTES;
         return stripe + OPEN_SHARDS_BYTES + (encrypted ? FILTER_BYTES : 0) + (content.byForm() ? FILTER_BYTES : 0);
     }

@@ -8,8 +8,8 @@ import dev.anvil.runtime.memory.MemoryBudget;
  * The limits for clients, from the settings or else derived from the memory and the limit of open files.
  *
  * @param bytes the size of the {@link ClientMemory}
- * @param minRequests the permits that remain beside any crowd
- * @param requests the permits without a crowd
+ * @param minRequests the permits that remain however much memory connections and slow transfers hold
+ * @param requests the permits while nothing else holds memory
  * @param connections the connections with HTTP/1.1, on all ports together
  * @param connectionBytes the memory of such a connection while it is idle
  * @param http2Connections the connections with HTTP/2, which have a memory account of their own

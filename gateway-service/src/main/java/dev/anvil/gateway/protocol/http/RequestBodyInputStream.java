@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The body of a request. Reading fails if the client sends too slowly. */
 final class RequestBodyInputStream extends BulkInputStream implements HttpRequestBody.Source, UploadPace {
-    /** Smaller bodies are accepted without room for parking them. */
+    /** Smaller bodies are accepted even if there is no spare capacity for parking them. */
     private static final int LARGE_BYTES = 1 << 20;
 
     /** The part of its body that a parked upload receives in advance. */
@@ -25,8 +25,8 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
     private final HttpRequestState state;
     private final SlowTransferDetector transfer;
     private final TransferPace pace = new TransferPace();
-    private @Nullable Boolean crowded;
-    /** The memory of the reader, if it may be parked. */
+    private @Nullable Boolean memoryPressure;
+    /** The memory that the upload keeps while it is parked, or null if it must not be parked. */
     private @Nullable Long heldBytes;
 
     private @Nullable Long parkedNanos;
@@ -48,23 +48,23 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
     }
 
     @Override
-    public boolean isCrowded() {
-        if (crowded == null) {
-            crowded = state.permit().isCrowdedByUploads();
+    public boolean isUnderMemoryPressure() {
+        if (memoryPressure == null) {
+            memoryPressure = state.permit().isUnderUploadPressure();
         }
-        return crowded;
+        return memoryPressure;
     }
 
     @Override
     public void allowParking(long bytes) {
         long length = exchange.request().length();
         if (length > LARGE_BYTES || length == RequestHead.UNKNOWN_LENGTH) {
-            state.permit().requireRoom();
+            state.permit().requireSpareCapacity();
         }
         heldBytes = bytes + RECEIVED_BYTES;
     }
 
-    /** A parked upload fills the buffer, so that it does not need a permit for each packet. */
+    /** A parked upload fills the whole buffer before it resumes, so that it does not need a permit for each packet. */
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
         if (length == 0) {
@@ -103,16 +103,16 @@ final class RequestBodyInputStream extends BulkInputStream implements HttpReques
         return count;
     }
 
-    /** Waits with the permit while the patience lasts, and then without it if there is room. */
+    /** Waits for the client: briefly with the permit, and then parked if there is spare capacity. */
     private void await(long silenceLeftNanos) throws IOException {
         if (silenceLeftNanos <= 0) {
             throw abort("the client has stopped sending the request");
         }
         if (heldBytes != null && parkedNanos == null) {
-            long patience = pace.patienceNanos(state.permit());
-            if (patience > 0) {
+            long untilParking = pace.nanosUntilParking(state.permit());
+            if (untilParking > 0) {
                 long before = exchange.waitedNanos();
-                exchange.awaitBody(patience, transfer);
+                exchange.awaitBody(untilParking, transfer);
                 pace.waited(exchange.waitedNanos() - before);
                 return;
             }

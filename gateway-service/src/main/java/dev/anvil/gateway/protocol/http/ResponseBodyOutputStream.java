@@ -17,17 +17,35 @@ import java.util.List;
 /**
  * The body of a streamed response. Small writes are collected, so that a short body leaves as a whole with its head.
  * Larger ones are sent from the buffers of the caller.
+ *
+ * <p>A download uses the methods of {@link PacedOutput} instead, so that a slow client does not hold a permit:
+ *
+ * <ol>
+ *   <li>{@link #offer} sends units for as long as the {@link TransferPace} allows. If the client has not taken them by
+ *       then, the stream copies at most the rest of one unit, and the caller releases its buffers.
+ *   <li>{@link #awaitClient} parks the download, sends the copy, and takes a permit again. If there is no spare
+ *       capacity for parking, it sends the copy with the permit.
+ *   <li>The caller reads the following bytes from the drives again.
+ * </ol>
+ *
+ * <p>Only the thread of the request uses the stream.
  */
 final class ResponseBodyOutputStream extends OutputStream implements WritableByteChannel, PacedOutput {
-    /** What a parked download keeps at least. Attempts to send it show whether the client still reads. */
+    /**
+     * A parked download keeps up to this many unsent bytes even if memory is short. Attempts to send them show whether
+     * the client still reads.
+     */
     private static final int MIN_KEPT_BYTES = 32 << 10;
 
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(6);
 
-    /** When Linux has used up its memory for TCP, it reports sockets as writable that accept nothing. */
+    /**
+     * The pause after a write that sent nothing. When Linux has used up its memory for TCP, it reports sockets as
+     * writable that accept nothing.
+     */
     private static final Duration FUTILE_ATTEMPT_PAUSE = Duration.ofSeconds(1);
 
-    /** A paused download keeps the content of a deleted object on the drives. */
+    /** The pause of a download is limited, because it keeps the content of a deleted object on the drives. */
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
     private static final byte[] NONE = {};
@@ -55,13 +73,13 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
     }
 
     @Override
-    public void requireRoom() {
-        state.permit().requireRoom();
+    public void requireSpareCapacity() {
+        state.permit().requireSpareCapacity();
     }
 
     @Override
-    public boolean isCrowded() {
-        return state.permit().isCrowded();
+    public boolean isUnderMemoryPressure() {
+        return state.permit().isUnderMemoryPressure();
     }
 
     @Override
@@ -80,7 +98,7 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
             largestUnit = Math.max(largestUnit, unit.remaining());
             sentSinceWait += unit.remaining();
         }
-        if (sentSinceWait > MIN_KEPT_BYTES && isCrowded()) {
+        if (sentSinceWait > MIN_KEPT_BYTES && isUnderMemoryPressure()) {
             exchange.limitBuffers(transfer);
         }
         Admission.Permit permit = state.permit();
@@ -88,14 +106,15 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
         do {
             long bytesBefore = exchange.sentBytes();
             long waitedBefore = exchange.waitedNanos();
-            sent = exchange.trySend(units, Math.max(0, pace.patienceNanos(permit)), transfer);
+            sent = exchange.trySend(units, Math.max(0, pace.nanosUntilParking(permit)), transfer);
             pace.waited(exchange.waitedNanos() - waitedBefore);
             pace.transferred(Math.toIntExact(exchange.sentBytes() - bytesBefore));
-        } while (!sent && pace.patienceNanos(permit) > 0);
+        } while (!sent && pace.nanosUntilParking(permit) > 0);
         if (!sent) {
-            keepRestOfUnit(units, permit.hasAmpleRoom() ? Integer.MAX_VALUE : MIN_KEPT_BYTES);
+            keepRestOfUnit(units, permit.hasAmpleMemory() ? Integer.MAX_VALUE : MIN_KEPT_BYTES);
         }
-        // The next unit would be read for a client that takes only a part of it, and then be read again.
+        // The download of a slow client is parked before its socket is full. Otherwise the next unit would be read from
+        // the drives, sent only in part, and read again later.
         boolean filled = pace.wasSlow() && exchange.isLimited() && sentSinceWait + largestUnit > Exchange.REFILL_BYTES;
         return sent && (!filled || exchange.sentBytes() == length);
     }
@@ -125,7 +144,7 @@ final class ResponseBodyOutputStream extends OutputStream implements WritableByt
             if (System.nanoTime() - start > MAX_PAUSE.toNanos()) {
                 throw new SocketTimeoutException("the client has paused for more than " + MAX_PAUSE);
             }
-            boolean reported = exchange.awaitRoom(PROBE_INTERVAL, transfer);
+            boolean reported = exchange.awaitDrained(PROBE_INTERVAL, transfer);
             int before = rest[0].remaining();
             sent = exchange.trySend(rest, 0, transfer);
             if (reported && !sent && rest[0].remaining() == before) {

@@ -4,7 +4,7 @@ import dev.anvil.gateway.security.admission.Admission;
 
 /** Decides when a transfer has waited so long for its client that it should give up its permit. */
 final class TransferPace {
-    /** The waits are added up for this many bytes. */
+    /** The time of waiting starts at zero again after this many transferred bytes. */
     private static final int UNIT_BYTES = 256 << 10;
 
     private long waitedNanos;
@@ -12,8 +12,8 @@ final class TransferPace {
     private boolean wasSlow;
 
     /** Returns how much longer to wait with the permit. A client that was slow last time is not waited for. */
-    long patienceNanos(Admission.Permit permit) {
-        return wasSlow ? 0 : permit.patienceNanos() - waitedNanos;
+    long nanosUntilParking(Admission.Permit permit) {
+        return wasSlow ? 0 : permit.parkAfterNanos() - waitedNanos;
     }
 
     boolean wasSlow() {
@@ -34,7 +34,7 @@ final class TransferPace {
 
     /** Takes a permit again for a transfer that was parked at this time. */
     void resume(Admission.Permit permit, long parkedNanos) {
-        wasSlow = System.nanoTime() - parkedNanos > permit.patienceNanos();
+        wasSlow = System.nanoTime() - parkedNanos > permit.parkAfterNanos();
         permit.resume();
     }
 }

@@ -64,7 +64,7 @@ final class MinioAdminOperations implements MinioAdminApi {
     /** The cipher derives one key at a time. Users take turns, so that they cannot keep administrators from it. */
     private final Semaphore turnOfUsers = new Semaphore(1, true);
 
-    /** The users that have the turn or wait for it. Each has one place, so that it cannot fill the queue. */
+    /** The users that have the turn or wait for it. Each has one entry, so that it cannot fill the queue. */
     private final Set<UserId> activeUsers = ConcurrentHashMap.newKeySet();
 
     MinioAdminOperations(AwsQueryApi iam, CredentialLookup credentials, PayloadCipher cipher, AdminInfoOperation info) {

@@ -4,12 +4,15 @@ import java.time.Duration;
 
 /** The rates below which a transfer may be ended if no permit is free for another request. */
 enum AbortThreshold {
-    /** The part of a body that shows its right is small. */
+    /** An unverified request gets the least time, because the part of its body that authorizes it is small. */
     UNVERIFIED(new MinRate(32 << 10, Duration.ofSeconds(1))),
     ANONYMOUS(new MinRate(32 << 10, Duration.ofSeconds(2))),
-    /** Far below what a slow mobile connection has. */
+    /** The rate for users is far below that of a slow mobile connection. */
     SIGNED(new MinRate(16 << 10, Duration.ofSeconds(5))),
-    /** For transfers without a permit, if there is no room for another one. Players read in bursts. */
+    /**
+     * Applies to parked transfers when there is no spare capacity for another one. The grace period is long because
+     * media players read in bursts.
+     */
     PARKED(new MinRate(4 << 10, Duration.ofSeconds(15)));
 
     final MinRate minRate;

@@ -44,14 +44,15 @@ import java.util.function.Supplier;
  *       requests ({@link ClientIdentity}).
  *   <li>A released permit goes to the waiting client that has the fewest. A user can take nearly all permits, but the
  *       last ones are reserved for clients with few, which would otherwise wait until a large upload ends.
- *   <li>Queued and parked requests use the <em>room</em>, which is the memory and the connections that are left. A
- *       client may hold a multiple of the room that remains, as with the <a
- *       href="https://doi.org/10.1109/90.664262">dynamic thresholds</a> of network switches. A single client can thus
- *       use most of the room, and still leaves some to the next.
- *   <li>If a request finds no permit or no room, a stalled transfer is <em>evicted</em>: its connection is aborted.
- *   <li>Within a client, the addresses take turns in the queue. If the queue or the room of the client is full, the
- *       address that holds most makes way for the others. Only then can a transfer be evicted that has not stalled. An
- *       address that is alone can use the whole share of its client.
+ *   <li>Queued and parked requests use the <em>spare capacity</em>, which is the memory and the connections that are
+ *       left. A client may hold a multiple of the spare capacity that remains, as with the
+ *       <a href="https://doi.org/10.1109/90.664262">dynamic thresholds</a> of network switches. A single client can
+ *       thus use most of it, and still leaves some to the next.
+ *   <li>If a request finds no permit or no spare capacity, a stalled transfer is <em>evicted</em>: its connection is
+ *       aborted.
+ *   <li>Within a client, the addresses take turns in the queue. If the client has used up its share of the queue or of
+ *       the spare capacity, the address that holds most makes way for the others. Only then can a transfer be evicted
+ *       that has not stalled. An address that is alone can use the whole share of its client.
  *   <li>Queries of S3 Select wait behind all other requests, until all their permits are free. They also compete for
  *       processors, so only a few run at once, and the tenant with the fewest comes first.
  * </ol>
@@ -71,13 +72,19 @@ import java.util.function.Supplier;
  * <p>{@code AdmissionSimulationTest} runs the scheduler with random clients, and checks the rules after every step.
  */
 public final class Admission {
-    /** The size of a response that one permit covers. The other half of the permit is for the data behind it. */
+    /**
+     * The size of a response that one permit covers. The other half of the permit is for the data from which the
+     * response is built.
+     */
     public static final int RESPONSE_BYTES_PER_PERMIT = 1536 << 10;
 
     /** The largest send buffer of a socket, by the default of Linux. */
     public static final long MAX_SOCKET_BYTES = 4 << 20;
 
-    /** How long a transfer keeps its permit while its client takes or sends a unit, with many and few permits free. */
+    /**
+     * How long a transfer may wait with its permit while its client takes or sends one unit. The shorter time applies
+     * when a quarter of the permits is in use.
+     */
     private static final Duration PARK_AFTER = Duration.ofMillis(250);
 
     private static final Duration PARK_AFTER_WHEN_BUSY = Duration.ofMillis(20);
@@ -92,7 +99,7 @@ public final class Admission {
     private final MemoryLedger ledger;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Queries get half of the processors. */
+    /** Limits the concurrent queries of S3 Select to half of the processors. */
     public Admission(ClientMemory memory, int maxConnections, Duration timeout, MinRate minRate, LongSupplier clock) {
         this(
                 memory,
@@ -198,36 +205,37 @@ public final class Admission {
         }
 
         /** Returns how long the transfer should wait for its client before it is parked. */
-        public long patienceNanos() {
+        public long parkAfterNanos() {
             return (permitsInUse() < Math.max(1, limit() / 4) ? PARK_AFTER : PARK_AFTER_WHEN_BUSY).toNanos();
         }
 
         /** Returns whether slow uploads hold so much that a new one should use small buffers. */
-        public boolean isCrowdedByUploads() {
-            return ledger.isCrowdedByUploads(ticket.share);
+        public boolean isUnderUploadPressure() {
+            return ledger.isUnderUploadPressure(ticket.share);
         }
 
         /** Returns whether full socket buffers of all parked transfers would exceed the memory for clients. */
-        public boolean isCrowded() {
-            return ledger.isCrowded(ticket.share);
+        public boolean isUnderMemoryPressure() {
+            return ledger.isUnderMemoryPressure(ticket.share);
         }
 
-        /** Returns whether a download may keep more than it must, which saves reading it again. */
-        public boolean hasAmpleRoom() {
+        /** Returns whether a parked download may keep the whole rest of its unit, and so need not read it again. */
+        public boolean hasAmpleMemory() {
             return memory.freeBytes() > memory.totalBytes() * 2 / 3;
         }
 
         /** Refuses a long transfer at its start if it could not be parked, so that it need not be aborted later. */
-        public void requireRoom() {
+        public void requireSpareCapacity() {
             if (!callLocked(() -> scheduler.mayBegin(ticket))) {
                 throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
             }
         }
 
         /**
-         * Exchanges the permits for these bytes. The limits are wider than those of {@link #requireRoom}.
+         * Parks the transfer: releases its permits, and charges the bytes that it keeps instead. The limits are wider
+         * than those of {@link #requireSpareCapacity}.
          *
-         * @return false if there is no room, and the request still has its permits
+         * @return false if there is no spare capacity, and the request still has its permits
          */
         public boolean park(long bytes) {
             return callLocked(() -> scheduler.park(ticket, bytes));

@@ -17,7 +17,7 @@ final class AdmissionScheduler {
     /** The maximum number of transfers that are ended for one new request. */
     private static final int MAX_EVICTIONS = 4;
 
-    /** A transfer that has begun may use twice the room at which a new one is refused. */
+    /** A client may park running transfers until it holds twice the amount at which its new ones are refused. */
     private static final int TOLERANCE_AT_START = 1;
 
     private static final int TOLERANCE_LATER = 2;
@@ -92,7 +92,8 @@ final class AdmissionScheduler {
         if (fullSinceNanos == null && ledger.free() <= 0) {
             fullSinceNanos = clock.getAsLong();
         }
-        // In a long queue, the requests that wait already search often enough.
+        // A request that joins a long queue skips its first search for a stalled transfer, because the other queued
+        // requests search often enough.
         boolean searches = !isFirstCheck || queued() <= ledger.limit();
         if (searches
                 && (ticket.evictions < MAX_EVICTIONS || ticket.parked)
@@ -110,26 +111,27 @@ final class AdmissionScheduler {
     }
 
     /**
-     * Returns whether a long transfer may begin. The first one of a client always may. So may one that can take the
-     * room of a dominant address, which it does only when it cannot be parked otherwise.
+     * Returns whether a long transfer may begin. Without spare capacity, it may still begin if a stalled transfer is
+     * evicted for it, if its client has no parked transfer, or if another address dominates its client. A transfer of
+     * that address is evicted only later, when {@link #park} fails.
      */
     boolean mayBegin(Ticket ticket) {
-        if (ledger.hasRoom(ticket, 0, TOLERANCE_AT_START)) {
+        if (ledger.hasSpareCapacity(ticket, 0, TOLERANCE_AT_START)) {
             return true;
         }
-        return evict(eviction.forRoom(ticket.share))
+        return evict(eviction.forSpareCapacity(ticket.share))
                 || ticket.share.parkedTransfers.get() == 0
                 || EvictionRule.ofDominantAddress(ticket) != null;
     }
 
-    /** Exchanges the permits of a running transfer for these bytes, or returns false if there is no room. */
+    /** Exchanges the permits of a running transfer for these bytes, or returns false if there is no spare capacity. */
     boolean park(Ticket ticket, long bytes) {
         if (!ticket.running) {
             throw new IllegalStateException("a transfer without a permit cannot be parked");
         }
-        if (!ledger.hasRoom(ticket, bytes, TOLERANCE_LATER) || !ledger.isFree(bytes)) {
-            // Short downloads do not call mayBegin, so stalled ones could otherwise keep the room for a day.
-            Ticket stalled = eviction.forRoom(ticket.share);
+        if (!ledger.hasSpareCapacity(ticket, bytes, TOLERANCE_LATER) || !ledger.isFree(bytes)) {
+            // Short downloads do not call mayBegin, so stalled ones could otherwise keep the memory for a day.
+            Ticket stalled = eviction.forSpareCapacity(ticket.share);
             var _ = evict(stalled != null ? stalled : EvictionRule.ofDominantAddress(ticket));
             return false;
         }

@@ -17,17 +17,17 @@ public record ClientIdentity(Kind kind, @Nullable UserId user, String address) {
     public static final ClientIdentity ANONYMOUS = new ClientIdentity(Kind.ANONYMOUS, null, "");
     public static final ClientIdentity UNVERIFIED = new ClientIdentity(Kind.UNVERIFIED, null, "");
 
-    /** Each sender has all addresses of an IPv6 network with this prefix. */
+    /** IPv6 addresses with the same first bytes count as one sender, because a host usually has a whole /64. */
     private static final int NETWORK_BYTES = 8;
 
-    /** How a request has shown its right. */
+    /** How a request is authenticated. */
     public enum Kind {
         SIGNED,
         /** A presigned URL or a signed form. Its signature may be public, so it counts apart from its signer. */
         PRESIGNED,
         /** The request is not signed, and is authorized without waiting for its client. */
         ANONYMOUS,
-        /** The body must be read, or an identity provider must answer, before the request has any right. */
+        /** The body must be read, or an identity provider must answer, before the request can be authorized. */
         UNVERIFIED
     }
 

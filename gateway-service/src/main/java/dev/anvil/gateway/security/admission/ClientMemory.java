@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The heap that connections, waiting requests, slow transfers and watchers share with the permits of the {@link
- * Admission}, so that each kind of crowd can use nearly all of it. Permits get half of what the others leave.
+ * Admission}, so that each of them can use nearly all of it. Permits get half of what the others leave.
  */
 public final class ClientMemory {
     /**
@@ -13,7 +13,7 @@ public final class ClientMemory {
      */
     public static final long PERMIT_BYTES = 3 << 20;
 
-    /** This part remains for reading new requests, and for refusing them. */
+    /** This part of the memory remains free for reading new requests, and for refusing them. */
     private static final int HEADROOM_DIVISOR = 32;
 
     private final long totalBytes;
@@ -62,11 +62,14 @@ public final class ClientMemory {
     }
 
     /** Returns the free bytes that requests may keep while they wait. */
-    long roomBytes() {
+    long spareBytes() {
         return freeBytes() - headroomBytes();
     }
 
-    /** The caller has seen that the bytes are free. The headroom covers concurrent callers. */
+    /**
+     * Counts bytes as used without a check. The caller has seen that they are free, and the headroom covers callers
+     * that do so at the same time.
+     */
     public void charge(long bytes) {
         heldBytes.addAndGet(bytes);
     }

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the transfer that is ended when a request finds no permit or no room. {@link AbortThreshold} defines when a
- * transfer has stalled.
+ * Chooses the transfer that is ended when a request finds no permit or no spare capacity. {@link AbortThreshold}
+ * defines when a transfer has stalled.
  *
  * <p>A search looks at a limited number of transfers, and the next one continues where it has stopped, like the hand of
  * the <a href="https://en.wikipedia.org/wiki/Page_replacement_algorithm#Clock">clock algorithm</a>. Not thread-safe.
@@ -77,7 +77,7 @@ final class EvictionRule {
      * that holds more. The address that holds most loses first.
      */
     @Nullable
-    Ticket forRoom(Share needy) {
+    Ticket forSpareCapacity(Share needy) {
         return search(
                 parked,
                 ticket -> (ticket.share == needy || (needy.isOfUser() && ticket.share.parkedBytes > needy.parkedBytes))
@@ -87,8 +87,8 @@ final class EvictionRule {
 
     /**
      * Returns the slowest parked transfer of the address that dominates the client of this request, even if it has not
-     * stalled. Otherwise one sender could keep all room of a public link by reading just fast enough. An address
-     * dominates if it holds most, and more than twice as much as the address of the request.
+     * stalled. Otherwise one sender could keep all spare capacity of a public link by reading just fast enough. An
+     * address dominates if it holds most, and more than twice as much as the address of the request.
      */
     static @Nullable Ticket ofDominantAddress(Ticket needy) {
         ParkedByAddress addresses = needy.share.parkedByAddress;

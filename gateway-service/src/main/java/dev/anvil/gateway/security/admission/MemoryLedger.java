@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * order of requests. It is not thread-safe, except for the methods that say so.
  */
 final class MemoryLedger {
-    /** With more clients than this, each of them can belong to a crowd, however little it holds. */
+    /** If more clients than this have parked transfers, memory pressure affects each one, however little it holds. */
     private static final int FEW_CLIENTS = 16;
 
     private final ClientMemory memory;
@@ -43,7 +43,7 @@ final class MemoryLedger {
             case SIGNED, PRESIGNED -> users.computeIfAbsent(client.withoutAddress(), Share::new);
         };
         share.openTickets++;
-        // The request of a query has a permit already.
+        // A query never gets the reserved permits, nor the one that its request holds already.
         int available = demand.queryTenant() == null ? limit() : limit() - reserved() - 1;
         return new Ticket(
                 share, client.address(), transfer, Math.clamp(available, 0, demand.permits()), demand.queryTenant());
@@ -88,7 +88,11 @@ final class MemoryLedger {
         return free() > unavailable && !isAtOwnLimit(ticket.share);
     }
 
-    /** Unverified requests get what anonymous ones leave of their half, but enough to sign in at any time. */
+    /**
+     * Returns whether the client has all permits that its kind may have. Anonymous requests may have half of all
+     * permits. Unverified requests get the unused part of that half, up to a quarter of all permits. They always get a
+     * sixteenth, so that users can sign in at any time.
+     */
     boolean isAtOwnLimit(Share share) {
         int own = switch (share.client.kind()) {
             case UNVERIFIED -> Math.clamp(fraction(2) - (long) anonymous.permits, fraction(16), fraction(4));
@@ -138,9 +142,10 @@ final class MemoryLedger {
             case CONNECTION ->
                 ticket.transfer.cost().bytes() == 0
                         || share.queuedBytes == 0
-                        || (share.mayHold(share.queuedBytes, memory.roomBytes()) && connections.mayQueue(share));
+                        || (share.mayHold(share.queuedBytes, memory.spareBytes()) && connections.mayQueue(share));
             case REQUEST_DATA -> share.queuedWithData < limit();
-            // These requests hold permits. If all of them could wait, they would wait for each other.
+            // Requests that need a further permit keep their others while they wait. Without a limit on their number,
+            // they could deadlock.
             case PART_OF_RESPONSE -> share.queuedResponses < fraction(16);
         };
     }
@@ -161,15 +166,18 @@ final class MemoryLedger {
         }
     }
 
-    /** @param tolerance how many times its usual part of the room the client may hold */
-    boolean hasRoom(Ticket ticket, long bytes, int tolerance) {
-        // Queued requests leave within seconds, so their memory counts as room.
-        long roomBytes = memory.roomBytes() + queuedBytes - bytes;
-        return ticket.share.mayHold(ticket.share.parkedBytes / tolerance, roomBytes)
+    /** @param tolerance how many times its usual part of the spare capacity the client may hold */
+    boolean hasSpareCapacity(Ticket ticket, long bytes, int tolerance) {
+        // Queued requests leave within seconds, so their memory counts as spare.
+        long spareBytes = memory.spareBytes() + queuedBytes - bytes;
+        return ticket.share.mayHold(ticket.share.parkedBytes / tolerance, spareBytes)
                 && connections.mayPark(ticket, tolerance);
     }
 
-    /** Most of the headroom remains in any case, because new requests of all clients are refused without it. */
+    /**
+     * Returns whether parking these bytes leaves two thirds of the headroom. Without headroom, the new requests of all
+     * clients would be refused.
+     */
     boolean isFree(long bytes) {
         return bytes <= memory.freeBytes() - memory.headroomBytes() * 2 / 3;
     }
@@ -200,17 +208,17 @@ final class MemoryLedger {
     }
 
     /** Thread-safe. */
-    boolean isCrowdedByUploads(Share share) {
-        return isInCrowd(share.parkedUploadBytes.get(), parkedUploadBytes.get(), memory.totalBytes() / 5);
+    boolean isUnderUploadPressure(Share share) {
+        return isUnderPressure(share.parkedUploadBytes.get(), parkedUploadBytes.get(), memory.totalBytes() / 5);
     }
 
     /** Thread-safe. */
-    boolean isCrowded(Share share) {
-        return isInCrowd(share.parkedTransfers.get(), parked(), memory.totalBytes() / Admission.MAX_SOCKET_BYTES);
+    boolean isUnderMemoryPressure(Share share) {
+        return isUnderPressure(share.parkedTransfers.get(), parked(), memory.totalBytes() / Admission.MAX_SOCKET_BYTES);
     }
 
-    /** A client that holds little does not suffer from the crowd of another, unless there are many like it. */
-    private boolean isInCrowd(long own, long all, long threshold) {
+    /** The slow transfers of one client put no pressure on a client that holds little, unless many have some. */
+    private boolean isUnderPressure(long own, long all, long threshold) {
         return all > threshold && (own > threshold / FEW_CLIENTS || clientsWithParked.get() > FEW_CLIENTS);
     }
 }

@@ -6,10 +6,10 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** What all requests of one client hold, from all addresses. Only the ledgers change the numbers. */
 final class Share {
-    /** A user may hold this many times the room that remains, which is eight ninths of all room. */
+    /** A user may hold this many times the spare capacity that remains, which is eight ninths of the total. */
     private static final int USER_FACTOR = 8;
 
-    /** Anonymous requests may hold three quarters of all room. */
+    /** Anonymous requests may hold three quarters of the spare capacity. */
     private static final int ANONYMOUS_FACTOR = 3;
 
     final ClientIdentity client;
@@ -39,8 +39,8 @@ final class Share {
         return client.user() != null;
     }
 
-    /** Returns whether the client may hold this amount of a resource of which {@code room} remains. */
-    boolean mayHold(long amount, long room) {
-        return amount <= (client.kind() == ClientIdentity.Kind.ANONYMOUS ? ANONYMOUS_FACTOR : USER_FACTOR) * room;
+    /** Returns whether the client may hold this amount of a resource of which {@code spare} remains. */
+    boolean mayHold(long amount, long spare) {
+        return amount <= (client.kind() == ClientIdentity.Kind.ANONYMOUS ? ANONYMOUS_FACTOR : USER_FACTOR) * spare;
     }
 }

@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
  * Measures whether a client sends its request and reads its response fast enough. Only the time in which the gateway
  * waits for the client counts.
  *
- * <p>For each limit it keeps the time that the client may still let pass. Waiting decreases it, transferred bytes
- * increase it up to the grace period. A fast start therefore does not excuse a slow continuation.
+ * <p>For each minimum rate, the detector keeps the time for which the client may still be silent, like a token bucket.
+ * Waiting decreases that time, and transferred bytes increase it up to the grace period. A fast start therefore does
+ * not excuse a slow continuation.
  */
 public final class SlowTransferDetector {
     /** The transfer that is furthest behind comes first. */
@@ -34,7 +35,7 @@ public final class SlowTransferDetector {
     private final Connection connection;
     private final ConnectionCost cost;
     private final LongSupplier clock;
-    /** For each of the {@link #THRESHOLDS}, and for the minimum rate. */
+    /** The time that the client has left for each of the {@link #THRESHOLDS}, and last for {@link #minRate}. */
     private final long[] leftNanos;
 
     private boolean waiting;
@@ -73,7 +74,10 @@ public final class SlowTransferDetector {
         return responding;
     }
 
-    /** A pause without a permit does not count against the next permit, and a download may pause for any time. */
+    /**
+     * Renews the grace periods when a parked transfer resumes, so that its pause does not get it evicted as soon as it
+     * has a permit. That of {@link #minRate} is renewed only for downloads, which may pause, unlike uploads.
+     */
     synchronized void forgivePause() {
         for (int i = 0; i < leftNanos.length; i++) {
             if (i == AbortThreshold.PARKED.ordinal()) {

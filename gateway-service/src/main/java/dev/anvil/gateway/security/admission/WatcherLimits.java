@@ -18,7 +18,7 @@ public final class WatcherLimits {
     /** The stack of a parked virtual thread, and the objects to which it refers. */
     static final int THREAD_BYTES = 12 << 10;
 
-    /** A thread, and its call to the metadata service. */
+    /** The memory of a poll: a thread, and its call to the metadata service. */
     private static final int POLL_BYTES = 2 * THREAD_BYTES;
 
     /** A user can have this many times as much as remains free. */
@@ -44,7 +44,7 @@ public final class WatcherLimits {
 
     public WatcherLimits(ClientMemory shared, int maxHttpConnections, int maxGrpcConnections) {
         this.shared = shared;
-        this.memory = new Limit(_ -> shared.roomBytes());
+        this.memory = new Limit(_ -> shared.spareBytes());
         this.httpConnections = new Limit(used -> maxHttpConnections - used);
         this.grpcConnections = new Limit(used -> maxGrpcConnections - used);
     }
@@ -73,7 +73,7 @@ public final class WatcherLimits {
         return watcher(call, charge(user, THREAD_BYTES + callBytes));
     }
 
-    /** For the poll that the watchers of a bucket share. */
+    /** Reserves the memory of the poll that the watchers of a bucket share. */
     public synchronized Reservation reservePoll(Caller.User user) {
         memory.require(user, POLL_BYTES);
         return charge(user, POLL_BYTES);

@@ -7,10 +7,10 @@
  * <ul>
  *   <li>Running, abandoned and deleted uploads take a bounded multiple of a quota on the drives (QuotaGuardTest,
  *       GatesTest).
- *   <li>A slow S3 transfer has no permit while there is room to park it, and a transfer above the minimum rates is
- *       ended only for another address of the same client, and only if its own address holds most (SlowTransfersIT,
- *       AdmissionTest, AdmissionSimulationTest, CrowdsIT).
- *   <li>Presigned URLs and signed forms use neither the permits nor the room of their signer (AdmissionIT,
+ *   <li>A slow S3 transfer has no permit while there is spare capacity to park it, and a transfer above the minimum
+ *       rates is ended only for another address of the same client, and only if its own address holds most
+ *       (SlowTransfersIT, AdmissionTest, AdmissionSimulationTest, CrowdsIT).
+ *   <li>Presigned URLs and signed forms use neither the permits nor the spare capacity of their signer (AdmissionIT,
  *       AdmissionTest, AdmissionSimulationTest).
  *   <li>The account {@code requests} covers the heap of idle connections, parked transfers and watchers (CrowdsIT).
  *   <li>The memory of a transfer does not depend on the size of the object, and the memory of all transfers together is

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A permitted broker can neither lead the gateway to a local address nor exhaust its memory. */
 final class HostileBrokerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Publisher.Message MESSAGE = new Publisher.Message("id", "key", "{}");
 
     private final ServerSocket broker = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -76,7 +76,7 @@ final class HostileBrokerTest {
         serve(this::advertiseLocalhost);
         publishToKafka("");
 
-        assertThat(advertisedHost).succeedsWithin(PATIENCE).isEqualTo("localhost");
+        assertThat(advertisedHost).succeedsWithin(TIMEOUT).isEqualTo("localhost");
     }
 
     @ParameterizedTest
@@ -94,7 +94,7 @@ final class HostileBrokerTest {
         });
         publishToKafka(user);
 
-        assertThat(answerWasRead).succeedsWithin(PATIENCE).isEqualTo(false);
+        assertThat(answerWasRead).succeedsWithin(TIMEOUT).isEqualTo(false);
     }
 
     @ParameterizedTest
@@ -109,7 +109,7 @@ final class HostileBrokerTest {
         });
         publish(EventTarget.Nats.TYPE.parse(new StoredSetting("nats/a", Map.of("servers", servers, "subject", "s"))));
 
-        assertThat(answerWasRead).succeedsWithin(PATIENCE).isEqualTo(false);
+        assertThat(answerWasRead).succeedsWithin(TIMEOUT).isEqualTo(false);
     }
 
     /** This is more than the buffers of the operating system hold. */

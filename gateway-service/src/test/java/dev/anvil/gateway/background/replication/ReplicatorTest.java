@@ -112,16 +112,16 @@ class ReplicatorTest {
     }
 
     @Test
-    void storeThatDoesNotAnswerOccupiesOnlyItsOwnPlaces() {
+    void storeThatDoesNotAnswerOccupiesOnlyItsOwnPermits() {
         UnreplicatedVersion version =
                 UnreplicatedVersion.newBuilder().setEndpoint("silent").build();
         Queue queue = new Queue(version);
-        ReplicationPlaces places = new ReplicationPlaces(ReplicationCatalogueGrpc.newBlockingStub(queue.channel), 2);
-        places.lease(16, Duration.ZERO, true);
-        places.lease(16, Duration.ZERO, true);
-        places.release(version);
-        places.lease(16, Duration.ZERO, true);
-        places.lease(16, Duration.ZERO, true);
+        ReplicationPermits permits = new ReplicationPermits(ReplicationCatalogueGrpc.newBlockingStub(queue.channel), 2);
+        permits.lease(16, Duration.ZERO, true);
+        permits.lease(16, Duration.ZERO, true);
+        permits.release(version);
+        permits.lease(16, Duration.ZERO, true);
+        permits.lease(16, Duration.ZERO, true);
         assertThat(queue.requests)
                 .containsExactly("2 without []", "1 without []", "1 without []", "2 without [silent]");
     }

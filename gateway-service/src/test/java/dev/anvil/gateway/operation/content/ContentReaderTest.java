@@ -70,10 +70,10 @@ final class ContentReaderTest {
             private int pauses;
 
             @Override
-            public void requireRoom() {}
+            public void requireSpareCapacity() {}
 
             @Override
-            public boolean isCrowded() {
+            public boolean isUnderMemoryPressure() {
                 return true;
             }
 

@@ -216,7 +216,7 @@ class MinioAdminOperationsTest {
     }
 
     @Test
-    void userHasOnlyOnePlaceInTheQueue() throws IOException {
+    void userHasOnlyOneEntryInTheQueue() throws IOException {
         Credential user = MemoryGateway.credential("acme", "KEY", AdminRole.NONE);
         MinioAdminApi api = api(user);
         String list = "GET list-service-accounts";

@@ -428,15 +428,15 @@ class AdmissionTest {
     }
 
     @Test
-    void aCrowdOfOneUserLeavesRoomAndPermits() {
+    void aCrowdOfOneUserLeavesSpareCapacityAndPermits() {
         ClientMemory memory = new ClientMemory(120 << 20, 4, 20);
         Admission admission = admission(memory, 1_000, SHORT);
-        List<Upload> crowd = fillRoom(admission);
+        List<Upload> crowd = fillSpareCapacity(admission);
 
         assertThat(crowd).hasSizeBetween(80, 100).noneMatch(upload -> upload.transfer.isEvicted());
         assertThat(admission.limit()).isEqualTo(4);
         Admission.Permit other = enter(admission, OTHER, 1);
-        other.requireRoom();
+        other.requireSpareCapacity();
         assertThat(other.park(1 << 20)).isTrue();
 
         other.close();
@@ -452,10 +452,10 @@ class AdmissionTest {
         assertThat(paused.permit.park(1 << 20)).isTrue();
         paused.receives(0, 600);
 
-        enter(admission, USER, 1).requireRoom();
+        enter(admission, USER, 1).requireSpareCapacity();
         assertThat(paused.transfer.isEvicted()).isFalse();
 
-        assertThat(fillRoom(admission)).noneMatch(upload -> upload.transfer.isEvicted());
+        assertThat(fillSpareCapacity(admission)).noneMatch(upload -> upload.transfer.isEvicted());
         assertThat(paused.transfer.isEvicted()).isTrue();
     }
 
@@ -477,7 +477,7 @@ class AdmissionTest {
         List<Upload> paused = List.of(upload(admission, OTHER), new Upload(as(ANONYMOUS, admission)));
         assertThat(paused).allMatch(upload -> upload.receives(0, 600).permit.park(1 << 20));
 
-        fillRoom(admission);
+        fillSpareCapacity(admission);
 
         assertThat(paused).noneMatch(upload -> upload.transfer.isEvicted());
     }
@@ -542,20 +542,22 @@ class AdmissionTest {
     @Test
     void aCrowdCostsOtherUsersTheirLargeBuffersOnlyIfTheyFormOneToo() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
-        Admission.Permit inCrowd = fillRoom(admission).getFirst().permit;
+        Admission.Permit inCrowd = fillSpareCapacity(admission).getFirst().permit;
         Admission.Permit other = enter(admission, OTHER, 1);
-        assertThat(List.of(inCrowd.isCrowded(), inCrowd.isCrowdedByUploads())).containsOnly(true);
-        assertThat(List.of(other.isCrowded(), other.isCrowdedByUploads())).containsOnly(false);
+        assertThat(List.of(inCrowd.isUnderMemoryPressure(), inCrowd.isUnderUploadPressure()))
+                .containsOnly(true);
+        assertThat(List.of(other.isUnderMemoryPressure(), other.isUnderUploadPressure()))
+                .containsOnly(false);
 
         List<Upload> manyUsers = new ArrayList<>();
         while (manyUsers.size() < 16) {
             manyUsers.add(upload(admission, UserId.create()));
             assertThat(manyUsers.getLast().permit.park(0)).isTrue();
         }
-        assertThat(other.isCrowded()).isTrue();
+        assertThat(other.isUnderMemoryPressure()).isTrue();
 
         manyUsers.forEach(Upload::leave);
-        assertThat(other.isCrowded()).isFalse();
+        assertThat(other.isUnderMemoryPressure()).isFalse();
     }
 
     @Test
@@ -563,7 +565,7 @@ class AdmissionTest {
         ClientMemory memory = new ClientMemory(120 << 20, 1, 1);
         Admission admission = admission(memory, 1_000, LONG);
         Admission.Permit transfer = enter(admission, USER, 1);
-        ConnectionCost burst = new ConnectionCost(memory.roomBytes(), 1);
+        ConnectionCost burst = new ConnectionCost(memory.spareBytes(), 1);
         memory.charge(burst.bytes());
         var queued = CompletableFuture.supplyAsync(
                 () -> admission.enter(
@@ -579,13 +581,13 @@ class AdmissionTest {
     }
 
     @Test
-    void theCrowdOfALinkLeavesRoomToItsSigner() {
+    void theCrowdOfALinkLeavesSpareCapacityToItsSigner() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
-        List<Upload> crowd = fillRoom(admission, ClientIdentity.presignedBy(USER));
+        List<Upload> crowd = fillSpareCapacity(admission, ClientIdentity.presignedBy(USER));
 
         for (int i = 0; i < 5; i++) {
             Admission.Permit own = enter(admission, USER, 1);
-            own.requireRoom();
+            own.requireSpareCapacity();
             assertThat(own.park(1 << 20)).isTrue();
         }
         assertThat(crowd).hasSizeBetween(80, 100).noneMatch(upload -> upload.transfer.isEvicted());
@@ -601,12 +603,12 @@ class AdmissionTest {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Upload bystander = new Upload(as(client.from("192.0.2.3"), admission));
         assertThat(bystander.receives(0, 5).permit.park(1 << 20)).isTrue();
-        List<Upload> crowd = fillRoom(admission, client.from("192.0.2.1"));
+        List<Upload> crowd = fillSpareCapacity(admission, client.from("192.0.2.1"));
         assertThat(crowd).hasSizeGreaterThan(75);
 
         for (int i = 0; i < 25; i++) {
             Upload visitor = new Upload(as(client.from("192.0.2.2"), admission));
-            visitor.permit.requireRoom();
+            visitor.permit.requireSpareCapacity();
             if (i < 3) {
                 assertThat(crowd).noneMatch(upload -> upload.transfer.isEvicted());
             }
@@ -618,16 +620,16 @@ class AdmissionTest {
 
         assertThat(crowd).filteredOn(upload -> upload.transfer.isEvicted()).hasSizeBetween(1, 25);
         assertThat(bystander.transfer.isEvicted()).isFalse();
-        assertSlowDown(new Upload(as(client.from("192.0.2.1"), admission)).permit::requireRoom);
+        assertSlowDown(new Upload(as(client.from("192.0.2.1"), admission)).permit::requireSpareCapacity);
     }
 
     @Test
-    void aCrowdFromManyAddressesEndsNoneOfItsTransfersAndGetsNoMoreRoom() {
+    void aCrowdFromManyAddressesEndsNoneOfItsTransfersAndGetsNoMoreCapacity() {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
-        List<Upload> oneAddress = fillRoom(admission, ANONYMOUS.from("192.0.2.1"));
+        List<Upload> oneAddress = fillSpareCapacity(admission, ANONYMOUS.from("192.0.2.1"));
         oneAddress.forEach(Upload::leave);
 
-        List<Upload> crowd = fillRoom(admission, number -> ANONYMOUS.from("192.0.2." + number));
+        List<Upload> crowd = fillSpareCapacity(admission, number -> ANONYMOUS.from("192.0.2." + number));
 
         assertThat(crowd).hasSameSizeAs(oneAddress).noneMatch(upload -> upload.transfer.isEvicted());
     }
@@ -637,11 +639,11 @@ class AdmissionTest {
         Admission admission = admission(new ClientMemory(120 << 20, 4, 20), 1_000, SHORT);
         Upload paused = new Upload(as(ANONYMOUS.from("192.0.2.3"), admission));
         assertThat(paused.permit.park(1 << 20)).isTrue();
-        List<Upload> crowd = fillRoom(admission, ANONYMOUS.from("192.0.2.1"));
+        List<Upload> crowd = fillSpareCapacity(admission, ANONYMOUS.from("192.0.2.1"));
         paused.receives(0, 600);
         crowd.getFirst().receives(0, 60);
 
-        new Upload(as(ANONYMOUS.from("192.0.2.2"), admission)).permit.requireRoom();
+        new Upload(as(ANONYMOUS.from("192.0.2.2"), admission)).permit.requireSpareCapacity();
 
         assertThat(crowd.getFirst().transfer.isEvicted()).isTrue();
         assertThat(paused.transfer.isEvicted()).isFalse();
@@ -677,21 +679,21 @@ class AdmissionTest {
                 .isNotEqualTo(ANONYMOUS.from("::ffff:192.0.2.2"));
     }
 
-    private List<Upload> fillRoom(Admission admission) {
-        return fillRoom(admission, ClientIdentity.of(USER));
+    private List<Upload> fillSpareCapacity(Admission admission) {
+        return fillSpareCapacity(admission, ClientIdentity.of(USER));
     }
 
-    private List<Upload> fillRoom(Admission admission, ClientIdentity client) {
-        return fillRoom(admission, _ -> client);
+    private List<Upload> fillSpareCapacity(Admission admission, ClientIdentity client) {
+        return fillSpareCapacity(admission, _ -> client);
     }
 
     /** Parks healthy transfers until one is refused, which then ends. */
-    private List<Upload> fillRoom(Admission admission, IntFunction<ClientIdentity> clients) {
+    private List<Upload> fillSpareCapacity(Admission admission, IntFunction<ClientIdentity> clients) {
         List<Upload> crowd = new ArrayList<>();
         assertSlowDown(() -> {
             while (true) {
                 crowd.add(new Upload(as(clients.apply(crowd.size()), admission)).receives(100_000, 10));
-                crowd.getLast().permit.requireRoom();
+                crowd.getLast().permit.requireSpareCapacity();
                 assertThat(crowd.getLast().permit.park(1 << 20)).isTrue();
             }
         });

@@ -2,13 +2,13 @@ package dev.anvil.blob.peer;
 
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -137,18 +137,22 @@ final class DriveConnection {
      * The write stream must be ready even if the shard will not use it, so that a write learns of an unreachable drive
      * before it has consumed its content.
      */
-    ShardWriter write(ShardId shard, Duration openTimeout, Duration timeout, Patience patience) {
+    ShardWriter write(ShardId shard, Duration openTimeout, Duration timeout, SilenceTimer silenceTimer) {
         DriveWriteStream current = openStream();
-        current.awaitReady(openTimeout, patience);
+        current.awaitReady(openTimeout, silenceTimer);
         Optional<CatalogueStamp> stamp = catalogue.get();
         return new RoutingShardWriter((unitBytes, unitsFollow) -> socketFor(unitBytes, unitsFollow)
-                .map(socket -> write(socket, shard, stamp, timeout, patience))
-                .orElseGet(() -> new GrpcShardWriter(current, shard, timeout, patience)));
+                .map(socket -> write(socket, shard, stamp, timeout, silenceTimer))
+                .orElseGet(() -> new GrpcShardWriter(current, shard, timeout, silenceTimer)));
     }
 
     private ShardWriter write(
-            ShardSocket socket, ShardId shard, Optional<CatalogueStamp> stamp, Duration timeout, Patience patience) {
-        SocketShardWriter writer = new SocketShardWriter(socket, drive, buffers, timeout, patience, failure -> {
+            ShardSocket socket,
+            ShardId shard,
+            Optional<CatalogueStamp> stamp,
+            Duration timeout,
+            SilenceTimer silenceTimer) {
+        SocketShardWriter writer = new SocketShardWriter(socket, drive, buffers, timeout, silenceTimer, failure -> {
             if (failure.failure() == ShardFailure.DRIVE_FAILED) {
                 circuitBreaker.onWriteRefused();
             }

@@ -2,9 +2,9 @@ package dev.anvil.blob.peer;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * the socket. In addition, a ready call copies the message before {@code sendMessage} returns, so callers can reuse the
  * array of a unit.
  *
- * <p>Within a process, the drive gets the message itself, so the unit is copied. Such a call is ready only while the
- * drive is idle, so each small write would wait for the previous one. Therefore a few frames are queued.
+ * <p>Within a process, the drive gets the message itself, so the unit is copied. A call within the process is ready
+ * only while the drive is idle, so each small write would wait for the previous one. The stream therefore sends a few
+ * frames without waiting.
  */
 final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     /** The data that may be queued for the socket: enough to keep it busy while the next unit is prepared. */
@@ -54,7 +55,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
      */
     private static final int LOCAL_QUEUE_BYTES = 64 << 10;
 
-    /** Smaller frames count with this size, which limits their number. */
+    /** Smaller frames count with this size towards {@link #LOCAL_QUEUE_BYTES}, which limits their number. */
     private static final int MIN_FRAME_BYTES = 4 << 10;
 
     /** A local drive that is busy for longer may hang. Writers then wait, and choose another one after a timeout. */
@@ -153,11 +154,11 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /** Waits until a frame can be sent. */
-    void awaitReady(Duration timeout, Patience patience) {
-        reserve(0, timeout, patience);
+    void awaitReady(Duration timeout, SilenceTimer silenceTimer) {
+        reserve(0, timeout, silenceTimer);
     }
 
-    private void reserve(int bytes, Duration timeout, Patience patience) {
+    private void reserve(int bytes, Duration timeout, SilenceTimer silenceTimer) {
         long deadline = System.nanoTime() + timeout.toNanos();
         stateLock.lock();
         try {
@@ -173,8 +174,8 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                 if (left <= 0) {
                     throw abandon(timeout);
                 }
-                if (stateChanged.awaitNanos(Math.min(left, Patience.INTERVAL.toNanos())) <= 0) {
-                    consultWithoutLock(patience);
+                if (stateChanged.awaitNanos(Math.min(left, SilenceTimer.INTERVAL.toNanos())) <= 0) {
+                    consultWithoutLock(silenceTimer);
                 }
             }
         } catch (InterruptedException e) {
@@ -185,10 +186,10 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private void consultWithoutLock(Patience patience) {
+    private void consultWithoutLock(SilenceTimer silenceTimer) {
         stateLock.unlock();
         try {
-            patience.waitedFor(progress());
+            silenceTimer.waitedFor(progress());
         } finally {
             stateLock.lock();
         }
@@ -210,13 +211,13 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private boolean lockForSending(Duration timeout, Patience patience) throws InterruptedException {
+    private boolean lockForSending(Duration timeout, SilenceTimer silenceTimer) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!sendLock.tryLock(Patience.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
+        while (!sendLock.tryLock(SilenceTimer.INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
-            patience.waitedFor(progress());
+            silenceTimer.waitedFor(progress());
         }
         return true;
     }
@@ -240,10 +241,10 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /** Sends a frame when the drive can accept it. */
-    void send(WriteFrame.Builder frame, Duration timeout, Patience patience) {
+    void send(WriteFrame.Builder frame, Duration timeout, SilenceTimer silenceTimer) {
         boolean locked = false;
         try {
-            locked = lockForSending(timeout, patience);
+            locked = lockForSending(timeout, silenceTimer);
             if (!locked) {
                 // Other shards make progress or will detect the problem, so the stream is not closed for all.
                 throw new ShardException(
@@ -251,7 +252,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
                         "drive " + drive + " did not accept this shard within " + timeout.toMillis() + " ms");
             }
             int bytes = frame.getUnit().getData().size();
-            reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout, patience);
+            reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout, silenceTimer);
             if (firstFrame) {
                 frame.setDriveId(drive.toString()).setCatalogue(StampProtoConverter.message(catalogue));
             }
@@ -279,9 +280,9 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /**
-     * If one shard is blocked, all are, so the drive needs a new stream. The failure is recorded at once instead of
-     * when gRPC closes the call. Otherwise the next write could start in between with only some of the drives marked as
-     * failed.
+     * Cancels the stream after a timeout. If one shard is blocked, all are, so the drive needs a new stream. The
+     * failure is recorded at once instead of when gRPC closes the call. Otherwise the next write could start in between
+     * with only some of the drives marked as failed.
      */
     private ShardException abandon(Duration timeout) {
         String message = "drive " + drive + " accepted no data for " + timeout.toMillis() + " ms";

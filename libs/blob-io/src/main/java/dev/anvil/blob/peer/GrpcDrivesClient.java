@@ -4,13 +4,13 @@ import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.Distance;
 import dev.anvil.blob.DrivesClient;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -150,8 +150,8 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     }
 
     @Override
-    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, Patience patience) {
-        return link(drive).write(shard, timeout, writeTimeout, patience);
+    public ShardWriter write(DriveId drive, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
+        return link(drive).write(shard, timeout, writeTimeout, silenceTimer);
     }
 
     @Override

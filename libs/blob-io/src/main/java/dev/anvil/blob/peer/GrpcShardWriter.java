@@ -1,9 +1,9 @@
 package dev.anvil.blob.peer;
 
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
@@ -21,24 +21,24 @@ final class GrpcShardWriter implements ShardWriter {
     private final DriveWriteStream stream;
     private final ShardId shard;
     private final Duration timeout;
-    private final Patience patience;
+    private final SilenceTimer silenceTimer;
     private final CompletableFuture<Void> result;
     private int units;
     private long length;
     private boolean sealing;
 
-    GrpcShardWriter(DriveWriteStream stream, ShardId shard, Duration timeout, Patience patience) {
+    GrpcShardWriter(DriveWriteStream stream, ShardId shard, Duration timeout, SilenceTimer silenceTimer) {
         this.stream = stream;
         this.shard = shard;
         this.timeout = timeout;
-        this.patience = patience;
+        this.silenceTimer = silenceTimer;
         this.result = stream.register(shard);
     }
 
     @Override
     public void append(byte[] array, int offset, int count) {
         requireOpen();
-        stream.send(frame().setUnit(unit(array, offset, count)), timeout, patience);
+        stream.send(frame().setUnit(unit(array, offset, count)), timeout, silenceTimer);
     }
 
     @Override
@@ -54,7 +54,7 @@ final class GrpcShardWriter implements ShardWriter {
     }
 
     private CompletableFuture<Void> seal(WriteFrame.Builder last) {
-        stream.send(last.setSeal(Seal.newBuilder().setUnits(units).setLength(length)), timeout, patience);
+        stream.send(last.setSeal(Seal.newBuilder().setUnits(units).setLength(length)), timeout, silenceTimer);
         sealing = true;
         return result;
     }
@@ -96,7 +96,7 @@ final class GrpcShardWriter implements ShardWriter {
         // the shard after its timeout.
         Thread.startVirtualThread(() -> {
             try {
-                stream.send(frame().setAbort(Abort.getDefaultInstance()), timeout, Patience.unlimited());
+                stream.send(frame().setAbort(Abort.getDefaultInstance()), timeout, SilenceTimer.unlimited());
             } catch (ShardException _) {
                 return;
             }

@@ -44,7 +44,7 @@ public final class ShardSockets implements AutoCloseable, MeterBinder {
     private static final int SOCKET_BYTES = 768 << 10;
 
     /** A long transfer waits this long for the socket that it has caused to be opened. */
-    private static final Duration CONNECT_PATIENCE = Duration.ofMillis(50);
+    private static final Duration MAX_CONNECT_WAIT = Duration.ofMillis(50);
 
     /** Clients that abort downloads close sockets, and must not keep the processors busy with handshakes. */
     private static final long CONNECT_INTERVAL_NANOS = Duration.ofMillis(50).toNanos();
@@ -118,7 +118,7 @@ public final class ShardSockets implements AutoCloseable, MeterBinder {
 
     private static boolean await(CountDownLatch attempted) {
         try {
-            return attempted.await(CONNECT_PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+            return attempted.await(MAX_CONNECT_WAIT.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -1,11 +1,11 @@
 package dev.anvil.blob.peer;
 
 import dev.anvil.blob.BufferPool;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.Urgency;
 import dev.anvil.runtime.background.SingleConsumerQueue;
@@ -44,7 +44,7 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
     private final DriveId drive;
     private final BufferPool buffers;
     private final Duration timeout;
-    private final Patience patience;
+    private final SilenceTimer silenceTimer;
     private final Consumer<ShardException> onFailure;
     private final CompletableFuture<Void> result = new CompletableFuture<>();
     private final Semaphore permitted = new Semaphore(SocketLimit.SOCKET_LIMIT_WINDOW_UNITS_VALUE);
@@ -69,13 +69,13 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
             DriveId drive,
             BufferPool buffers,
             Duration timeout,
-            Patience patience,
+            SilenceTimer silenceTimer,
             Consumer<ShardException> onFailure) {
         this.socket = socket;
         this.drive = drive;
         this.buffers = buffers;
         this.timeout = timeout;
-        this.patience = patience;
+        this.silenceTimer = silenceTimer;
         this.onFailure = onFailure;
     }
 
@@ -148,14 +148,14 @@ final class SocketShardWriter implements ShardWriter, ShardSocket.Transfer {
     /** Waits until the previous frame has left. */
     private void awaitSent() {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!isSentWithin(Patience.INTERVAL)) {
+        while (!isSentWithin(SilenceTimer.INTERVAL)) {
             silent = true;
             if (System.nanoTime() - deadline >= 0) {
                 throw new ShardException(
                         ShardFailure.UNREACHABLE,
                         "drive " + drive + " accepted no data for " + timeout.toMillis() + " ms");
             }
-            patience.waitedFor(sent);
+            silenceTimer.waitedFor(sent);
         }
         silent = false;
         if (result.isCompletedExceptionally() && result.exceptionNow() instanceof ShardException failure) {

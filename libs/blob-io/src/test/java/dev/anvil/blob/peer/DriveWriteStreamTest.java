@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.setting.HostPort;
@@ -116,11 +116,11 @@ final class DriveWriteStreamTest {
     void nothingIsQueuedForALocalDriveThatHangs() {
         DriveWriteStream stream = stream(true);
         stream.start(call);
-        stream.send(frame(10), Duration.ZERO, Patience.unlimited());
+        stream.send(frame(10), Duration.ZERO, SilenceTimer.unlimited());
 
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
 
-        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO, Patience.unlimited()))
+        assertThatThrownBy(() -> stream.awaitReady(Duration.ZERO, SilenceTimer.unlimited()))
                 .isInstanceOf(ShardException.class);
         assertThat(stream.isClosed()).isTrue();
     }
@@ -131,7 +131,7 @@ final class DriveWriteStreamTest {
         stream.start(call);
         for (int i = 0; i < 100; i++) {
             call.ready = i % 16 == 0;
-            stream.send(frame(10), Duration.ZERO, Patience.unlimited());
+            stream.send(frame(10), Duration.ZERO, SilenceTimer.unlimited());
         }
         assertThat(call.sent).isEqualTo(100);
     }
@@ -140,7 +140,7 @@ final class DriveWriteStreamTest {
         stream.start(call);
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 100; i++) {
-                        stream.send(frame(bytes), Duration.ZERO, Patience.unlimited());
+                        stream.send(frame(bytes), Duration.ZERO, SilenceTimer.unlimited());
                     }
                 })
                 .hasMessageContaining("accepted no data");

@@ -8,11 +8,11 @@ import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobSink;
 import dev.anvil.blob.BufferPool;
-import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.SilenceTimer;
 import dev.anvil.blob.SingleShard;
 import dev.anvil.blob.TooFewDrivesException;
 import dev.anvil.blob.TooFewShardsException;
@@ -258,7 +258,7 @@ final class GrpcDrivesClientIT {
                                             drive,
                                             ShardId.create(Instant.now()),
                                             Duration.ofMillis(100),
-                                            Patience.unlimited())
+                                            SilenceTimer.unlimited())
                                     .append(unit, 0, unit.length);
                         }
                     })

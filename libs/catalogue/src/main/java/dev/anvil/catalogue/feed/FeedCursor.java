@@ -3,7 +3,7 @@ package dev.anvil.catalogue.feed;
 import java.util.HexFormat;
 
 /**
- * The place after an event in the feed of a bucket. Clients know only its text.
+ * The position after an event in the feed of a bucket. Clients know only its text.
  *
  * @param position increases by one with each event of the bucket
  * @param stamp differs for the same position in another bucket, and after the database was restored

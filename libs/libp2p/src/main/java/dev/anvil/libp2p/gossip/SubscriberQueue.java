@@ -11,24 +11,24 @@ final class SubscriberQueue implements AutoCloseable {
 
     private final Subscriber subscriber;
     private final GossipCounts counts;
-    private final Semaphore places;
+    private final Semaphore permits;
     private final EventThread thread;
 
     SubscriberQueue(Topic topic, Subscriber subscriber, int max, GossipCounts counts) {
         this.subscriber = subscriber;
         this.counts = counts;
-        this.places = new Semaphore(max);
+        this.permits = new Semaphore(max);
         this.thread = new EventThread("libp2p-topic " + topic);
     }
 
     void offer(GossipMessage message) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             counts.count(GossipMetric.DROPPED_SLOW_SUBSCRIBER);
             return;
         }
         counts.count(GossipMetric.DELIVERED);
         thread.run(() -> {
-            places.release();
+            permits.release();
             subscriber.received(message);
         });
     }

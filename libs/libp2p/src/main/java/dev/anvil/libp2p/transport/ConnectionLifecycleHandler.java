@@ -96,7 +96,7 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
             log.debug("{} closed: {}", context.channel().remoteAddress(), close);
             lost("closed by the peer: " + reason(close));
             if (connection == null) {
-                // The peer has given up the handshake, so its place is released at once.
+                // The peer has given up the handshake, so its permit is released at once.
                 context.close();
             }
         }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Initializes an inbound connection, which needs a free place before its handshake continues. */
+/** Initializes an inbound connection, which needs a free permit before its handshake continues. */
 @Sharable
 final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel> {
     private static final Logger log = LoggerFactory.getLogger(InboundConnectionInitializer.class);
@@ -32,21 +32,21 @@ final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel>
             channel.close();
             return;
         }
-        HandshakePlace place = new HandshakePlace(limiter, address);
+        HandshakePermit permit = new HandshakePermit(limiter, address);
         channel.closeFuture().addListener(closed -> {
-            place.release();
+            permit.release();
             limiter.closed(address);
         });
-        channel.pipeline().addLast(place, lifecycle.get());
+        channel.pipeline().addLast(permit, lifecycle.get());
     }
 
-    /** Releases the handshake place when the handshake succeeds or fails. */
-    private static final class HandshakePlace extends ChannelInboundHandlerAdapter {
+    /** Releases the handshake permit when the handshake succeeds or fails. */
+    private static final class HandshakePermit extends ChannelInboundHandlerAdapter {
         private final InboundConnectionLimiter limiter;
         private final InetAddress address;
         private boolean released;
 
-        HandshakePlace(InboundConnectionLimiter limiter, InetAddress address) {
+        HandshakePermit(InboundConnectionLimiter limiter, InetAddress address) {
             this.address = address;
             this.limiter = limiter;
         }

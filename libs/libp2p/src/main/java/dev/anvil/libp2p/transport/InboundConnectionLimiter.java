@@ -20,7 +20,7 @@ final class InboundConnectionLimiter {
         this.limits = limits;
     }
 
-    /** Reserves a place for a handshake and the connection that results from it, if the limits allow it. */
+    /** Reserves a permit for a handshake and the connection that results from it, if the limits allow it. */
     synchronized boolean tryAccept(InetAddress address) {
         int fromAddress = perAddress.getOrDefault(address, 0);
         if (accepted >= limits.maxConnections()

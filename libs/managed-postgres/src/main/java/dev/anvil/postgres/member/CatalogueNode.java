@@ -97,22 +97,39 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration HURRIED_INTERVAL = Duration.ofMillis(40);
 
-    /** Includes the checkpoint of a large catalogue, during which the primary still serves. */
+    /**
+     * How long a stop waits for a new primary. This includes the checkpoint of a large catalogue, during which the
+     * primary still serves.
+     */
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(45);
 
-    /** A rollback by less than two of these intervals may go unnoticed. */
+    /**
+     * How often a member saves its {@code Revisions}. A rollback by less than two of these intervals may go unnoticed.
+     */
     private static final Duration REVISION_INTERVAL = Duration.ofSeconds(5);
 
-    /** Proposals fail for a moment in most failovers, until Raft has a leader. */
+    /**
+     * Failed proposals cause a warning only after this time, because they fail for a moment in most failovers, until
+     * Raft has a leader.
+     */
     private static final Duration PROPOSAL_WARNING_INTERVAL = Duration.ofSeconds(30);
 
-    /** A large catalogue takes hours to copy. The start then continues, and the status shows what is missing. */
+    /**
+     * How long a start waits for the copies of the catalogue. A large one takes hours, so the start then continues, and
+     * the status shows what is missing.
+     */
     private static final Duration MAX_WAIT_FOR_COPY = Duration.ofMinutes(1);
 
-    /** A caller needs one interval to connect and another one to call. The rest is a margin. */
+    /**
+     * The limit of {@link #awaitCallers}. Another node needs one interval to connect and one to call. The rest is a
+     * margin.
+     */
     private static final Duration WAIT_FOR_CALLERS = INTERVAL.multipliedBy(4);
 
-    /** One for each address at most. A virtual thread would wait behind the requests of a busy node. */
+    /**
+     * The threads that call other nodes, at most one for each address. They are platform threads, because a virtual
+     * thread would wait behind the requests of a busy node.
+     */
     private static final Executor CALLERS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("catalogue-call").factory());
 
@@ -200,8 +217,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     /**
-     * Gives other nodes time to reveal that a single member is an old image, before clients can write to it. It cannot
-     * ask them, because the image may be from a time when it knew no other node. Its port must be open.
+     * Gives other nodes time to reveal that a single member is an old image, before clients can write to it. The member
+     * cannot ask them, because the image may be from a time when it knew no other node. The port of this node must be
+     * open already.
      */
     public void awaitCallers() throws InterruptedException {
         boolean _ = await(WAIT_FOR_CALLERS, () -> !mayBeOldImage || roster().hasFailover());
@@ -474,7 +492,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                     .filter(called::add)
                     .forEach(address -> Thread.startVirtualThread(() -> announceTo(current, address)));
         }
-        // When a primary serves, the new sessions need the processor.
+        // The calls do not hurry once a primary serves, because the new sessions need the processor.
         return current.route().isPresent() ? INTERVAL : interval();
     }
 
@@ -493,7 +511,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 .distinct();
     }
 
-    /** A node that does not call the primary may use another generation. One of the two then gives way. */
+    /**
+     * Calls a node that has not called this primary, because it may use another generation of the catalogue. One of the
+     * two generations then gives way.
+     */
     private void announceTo(Failover current, String address) {
         try {
             MemberStatus answer = failoverClient.exchange(address, current.status());

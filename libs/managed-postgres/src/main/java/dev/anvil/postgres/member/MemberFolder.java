@@ -23,7 +23,7 @@ import tools.jackson.core.JacksonException;
 public final class MemberFolder {
     private static final int ID_BYTES = 8;
 
-    /** One file has both, so that they change together. */
+    /** The id and the roster are in one file, so that they change together. */
     public record Saved(String id, Roster roster) {
         /** Returns whether this node has the only catalogue. */
         @JsonIgnore
@@ -50,7 +50,7 @@ public final class MemberFolder {
 
     public Optional<Saved> read() throws IOException {
         try {
-            // Other nodes would adopt a roster with a wrong version or term.
+            // The file has a checksum, because other nodes would adopt a roster with a wrong version or term.
             String json = ChecksummedLine.decode(Files.readAllBytes(file))
                     .orElseThrow(() ->
                             new IOException(file + " is damaged: see \"In a cluster\" in docs/operations/recovery.md"));
@@ -92,7 +92,10 @@ public final class MemberFolder {
         return ChecksummedLine.encode(new String(RosterJson.write(value), StandardCharsets.UTF_8));
     }
 
-    /** Ratis would begin a new log if it finds none, and the member could then vote twice in one election. */
+    /**
+     * Fails if the log of Raft was lost. Ratis would begin a new one, and the member could then vote twice in one
+     * election.
+     */
     void requireRaftLog(String id) throws IOException {
         Path log = raft().resolve(id);
         Path voter = root.resolve("voter");

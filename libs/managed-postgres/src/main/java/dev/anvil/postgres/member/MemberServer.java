@@ -37,7 +37,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
-/** Takes the steps that concern the PostgreSQL server of this node. One thread does so, unless a method says more. */
+/**
+ * Carries out the {@link FailoverStep}s on the PostgreSQL server of this node. {@code Failover} chooses the steps, and
+ * {@link CatalogueNode} calls the methods of this class for them.
+ *
+ * <p>The server is in one of these states:
+ *
+ * <ul>
+ *   <li><b>Single.</b> This node has the only catalogue. Other code starts and configures that server, and this class
+ *       supervises it until it retires.
+ *   <li><b>Stopped.</b> A copy, a rewind and a failed step end here, and {@link #readLog} starts the server again.
+ *   <li><b>Standby.</b> The server of a member always starts as a standby, on a free port. It receives no log until
+ *       {@link #follow} connects it to the primary.
+ *   <li><b>Primary,</b> after {@link #promote}. The server never goes back: {@link #readLog} kills it, and starts a
+ *       standby.
+ * </ul>
+ *
+ * <p>After a failed step, the caller kills the server with {@link #reset}. Every step must therefore leave files from
+ * which the next start or copy can recover.
+ *
+ * <p>Only the thread of the steps uses this class, except for the methods that are marked as thread-safe.
+ */
 final class MemberServer {
     private static final Logger LOG = LoggerFactory.getLogger(MemberServer.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -57,10 +77,16 @@ final class MemberServer {
 
     private static final String SLOT_PREFIX = "member_";
 
-    /** A rewind reads the log back to the last common checkpoint, which a primary that is cut off would remove. */
+    /**
+     * This replication slot keeps the log from the last replicated checkpoint on. A rewind reads the log back to there,
+     * and a primary that is cut off would otherwise remove it.
+     */
     private static final String REWIND_SLOT = SLOT_PREFIX + "rewind";
 
-    /** Standbys have the quorum too, so that the first commit after a promotion waits. */
+    /**
+     * The settings of a standby already demand a quorum, so that the first commit after its promotion waits for a
+     * confirmation.
+     */
     private static final StandbySettings BEFORE_PROMOTION = new StandbySettings(quorumOf(1), "", false, false);
 
     /** @param forks where the new timeline leaves the earlier ones */
@@ -72,7 +98,9 @@ final class MemberServer {
     private final PostgresTools tools;
     private final String password;
 
-    /** The server of the single member is started and configured elsewhere. */
+    /**
+     * The server while this node is the single member. {@link CatalogueNodeStart.SingleStart} starts and configures it.
+     */
     private Optional<SinglePrimary> single;
 
     private @Nullable MemberPostgres postgres;
@@ -123,7 +151,7 @@ final class MemberServer {
         // The standby was about to follow a later timeline. Only a new start shows whether it has received any of it.
         stop(STOP_TIMEOUT);
         unused = TimelineFiles.of(folder).after(endOfLog().timeline());
-        // If not, it must forget that timeline, or it could follow no other.
+        // A standby that has received nothing of that timeline must forget it, or it could follow no other.
         stop(STOP_TIMEOUT);
         for (Path file : unused.reversed()) {
             DurableFile.delete(file);
@@ -172,7 +200,7 @@ final class MemberServer {
             // After a long absence, the member's own slot may be close to its limit.
             onPrimary.keepLogForCopy();
             onPrimary.advanceToCopy(slot(id));
-            Standby.copy(primary, tools, () -> requireRoom(onPrimary, mayDeleteFirst), Map.of(), progress);
+            Standby.copy(primary, tools, () -> requireFreeSpace(onPrimary, mayDeleteFirst), Map.of(), progress);
         }
         // The log of the former data may have been longer.
         health = new StandbyHealth(now());
@@ -189,7 +217,7 @@ final class MemberServer {
         PostgresRewind.run(new LocalServer(upstreamPort, password), tools);
     }
 
-    private void requireRoom(ControlSession onPrimary, boolean mayDeleteData) throws IOException {
+    private void requireFreeSpace(ControlSession onPrimary, boolean mayDeleteData) throws IOException {
         long needed = onPrimary.databaseBytes() + HEADROOM_BYTES;
         FileStore disk = Files.getFileStore(folder.root());
         // The copy also receives the log that is written meanwhile, whose size is not known yet.
@@ -259,7 +287,8 @@ final class MemberServer {
 
     Promotion promote(int timeline, Roster roster) throws IOException, SQLException, InterruptedException {
         promoted = true;
-        // The slots then begin at a checkpoint before the fork, from which a rewound member replays.
+        // The slots are created before the promotion, so that they begin at a checkpoint before the fork. A rewound
+        // member replays from there.
         session().keepLogFor(SLOT_PREFIX, slotsFor(roster));
         TimelineFiles.of(folder).skipTo(timeline);
         boolean wroteBuffers = standby().promote(session());
@@ -350,7 +379,7 @@ final class MemberServer {
         stop(MAX_WAIT_FOR_STANDBYS);
     }
 
-    /** The other members have everything that this one had. */
+    /** Deletes the data of this node. The caller knows that the other members have all of its commits. */
     void deleteData() throws IOException, InterruptedException {
         kill();
         tools.folder().deleteData();
@@ -366,14 +395,14 @@ final class MemberServer {
         }
     }
 
-    /** Gives up the reserve if this member could not vote otherwise. Thread-safe. */
+    /** Frees the reserved disk space if the disk is too full for Raft, so that this member can vote. Thread-safe. */
     void makeRoomForElection() throws IOException {
         if (folder.root().toFile().getUsableSpace() < RaftRegister.MIN_FREE_BYTES) {
             EmbeddedPostgres.makeRoomForStart(folder.root());
         }
     }
 
-    /** After a failed step, the state of the server is unknown. */
+    /** Kills the server, because its state is unknown after a failed step. */
     void reset() {
         closeSession();
         MemberPostgres running = postgres;

@@ -101,7 +101,7 @@ final class MemberVoter implements Closeable {
         return running;
     }
 
-    /** The node has given up the id with which it voted. */
+    /** Deletes the log of Raft, after the node has given up the id with which it voted. */
     synchronized void deleteLog() throws IOException {
         close();
         FileSystemUtils.deleteRecursively(folder.raft());

@@ -17,7 +17,10 @@ import java.util.Set;
 
 /** The nodes that run a metadata service. Thread-safe. */
 public final class MetadataNodes {
-    /** Each takes up to 36 of the 400 connections. The rest is for commands, and for nodes that were not counted. */
+    /**
+     * Each metadata service takes up to 36 of the 400 connections of PostgreSQL. The rest is for commands, and for
+     * nodes that were not counted.
+     */
     public static final int MAX = 8;
 
     private static final Duration MAX_START = Duration.ofMinutes(10);
@@ -25,7 +28,7 @@ public final class MetadataNodes {
     /** The times at which nodes were admitted. They appear in the view only after their start. */
     private final Map<String, Long> admitted = new HashMap<>();
 
-    /** Returns the running ones. Those outside of a network announce no address. */
+    /** Returns the addresses of the running metadata services. A service outside of a network announces none. */
     public static List<HostPort> in(ClusterView view) {
         return view.nodes(NodeRole.METADATA).stream()
                 .filter(node -> node.state() == NodeState.UP || node.state() == NodeState.DRAINING)

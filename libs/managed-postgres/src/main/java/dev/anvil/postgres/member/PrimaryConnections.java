@@ -63,7 +63,10 @@ final class PrimaryConnections {
         return route;
     }
 
-    /** The number also changes when a detour ends or this node gets a new id, so that pools renew their sessions. */
+    /**
+     * Returns a number that changes with the route, so that pools renew their sessions. It also changes when a detour
+     * ends or this node gets a new id.
+     */
     synchronized int numberOf(Failover.Route route) {
         List<Object> path = List.of(current.get().self(), route);
         if (!path.equals(lastPath)) {
@@ -188,7 +191,7 @@ final class PrimaryConnections {
         ofOtherNodes.closeForbidden();
     }
 
-    /** The services of this node can still complete their requests. */
+    /** Closes the sessions of other nodes only, so that the services of this node can complete their requests. */
     void prepareStop() {
         stopping = true;
         ofOtherNodes.closeAll();

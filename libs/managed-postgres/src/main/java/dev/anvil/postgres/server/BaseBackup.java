@@ -65,9 +65,9 @@ public final class BaseBackup extends InputStream {
     static void copy(LocalServer server, Path target, Consumer<String> progress) throws IOException, SQLException {
         try (ControlSession session = new ControlSession(server)) {
             long totalBytes = session.databaseBytes();
-            long roomForLog =
+            long maxLogBytes =
                     Math.min(session.keptLogBytes(), Files.getFileStore(target).getUsableSpace() - totalBytes);
-            CopyPacer pacer = new CopyPacer(totalBytes, roomForLog, session::flushed, session::transactions, progress);
+            CopyPacer pacer = new CopyPacer(totalBytes, maxLogBytes, session::flushed, session::transactions, progress);
             long began = System.nanoTime();
             run(
                     server,

@@ -34,13 +34,13 @@ final class CopyPacer {
     /** @param transactions counts those of the primary */
     CopyPacer(
             long totalBytes,
-            long roomForLog,
+            long maxLogBytes,
             LongSupplier logPosition,
             LongSupplier transactions,
             Consumer<String> progress) {
         this.totalBytes = totalBytes;
         // A copy includes the log since its beginning, and fails if the primary or its own disk has no room for that.
-        this.lastPacedPosition = logPosition.getAsLong() + Math.min(totalBytes, roomForLog) / 4;
+        this.lastPacedPosition = logPosition.getAsLong() + Math.min(totalBytes, maxLogBytes) / 4;
         this.logPosition = logPosition;
         this.transactions = transactions;
         this.progress = progress;

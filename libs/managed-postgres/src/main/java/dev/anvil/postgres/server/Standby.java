@@ -64,8 +64,8 @@ public final class Standby {
     }
 
     /** Checks the space for a copy, and may delete the earlier one. */
-    public interface Room {
-        void make() throws IOException, SQLException;
+    public interface SpaceCheck {
+        void run() throws IOException, SQLException;
     }
 
     private final PostgresTools tools;
@@ -99,13 +99,13 @@ public final class Standby {
     public static void copy(
             LocalServer primary,
             PostgresTools target,
-            Room room,
+            SpaceCheck spaceCheck,
             Map<String, String> addedFiles,
             Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
         Path unfinished = target.folder().unfinished();
         FileSystemUtils.deleteRecursively(unfinished);
-        room.make();
+        spaceCheck.run();
         try {
             PostgresFolder.createPrivate(unfinished);
             BaseBackup.copy(primary, unfinished, progress);

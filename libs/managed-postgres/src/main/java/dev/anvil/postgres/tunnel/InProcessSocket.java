@@ -26,7 +26,7 @@ final class InProcessSocket extends Socket {
     /** The bytes on their way in one direction. */
     private static final class Direction {
         private final SingleConsumerQueue<byte[]> pieces = new SingleConsumerQueue<>();
-        private final Semaphore room = new Semaphore(BUFFER_BYTES);
+        private final Semaphore freeBytes = new Semaphore(BUFFER_BYTES);
     }
 
     private final Direction requests = new Direction();
@@ -104,7 +104,7 @@ final class InProcessSocket extends Socket {
 
     private void put(Direction direction, byte[] piece) throws IOException {
         if (!ended.get()) {
-            direction.room.acquireUninterruptibly(roomFor(piece));
+            direction.freeBytes.acquireUninterruptibly(chargeFor(piece));
         }
         if (ended.get()) {
             throw new SocketException("the connection to the catalogue has ended");
@@ -112,7 +112,7 @@ final class InProcessSocket extends Socket {
         direction.pieces.add(piece);
     }
 
-    private static int roomFor(byte[] piece) {
+    private static int chargeFor(byte[] piece) {
         return Math.min(piece.length, BUFFER_BYTES);
     }
 
@@ -128,7 +128,7 @@ final class InProcessSocket extends Socket {
             if (piece.length == 0) {
                 direction.pieces.add(END);
             }
-            direction.room.release(roomFor(piece));
+            direction.freeBytes.release(chargeFor(piece));
             return piece;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -140,7 +140,7 @@ final class InProcessSocket extends Socket {
         if (ended.compareAndSet(false, true)) {
             for (Direction direction : List.of(requests, responses)) {
                 direction.pieces.add(END);
-                direction.room.release(BUFFER_BYTES);
+                direction.freeBytes.release(BUFFER_BYTES);
             }
         }
     }

@@ -541,7 +541,7 @@ class CatalogueNodeIT {
                 .untilAsserted(() -> assertThat(primary.copies().unreadyMembers())
                         .singleElement()
                         .matches(member -> member.state() == CatalogueServer.Standby.State.FAILED)
-                        .matches(member -> member.place()
+                        .matches(member -> member.location()
                                 .contains(standbys.getFirst().address.toString())));
         long lostAt = System.nanoTime();
         standbys.getLast().close();

@@ -31,7 +31,7 @@ public record CatalogueMembers(Set<String> addresses, Set<String> working, Optio
                     addresses.add(address);
                 }
                 if (!standby.hasRole(Standby.Role.VOTER)) {
-                    replacement = Optional.of(standby.place() + ": " + standby.note());
+                    replacement = Optional.of(standby.location() + ": " + standby.note());
                 } else if (standby.confirmsCommits()) {
                     working.add(address);
                 }

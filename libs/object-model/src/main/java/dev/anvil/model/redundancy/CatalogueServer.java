@@ -96,7 +96,7 @@ public record CatalogueServer(
             return state == State.SYNCHRONOUS || state == State.CONNECTED;
         }
 
-        public String place() {
+        public String location() {
             if (member != null) {
                 return name + " (" + member.address() + ")";
             }
@@ -187,7 +187,7 @@ public record CatalogueServer(
         return folder.isEmpty();
     }
 
-    public String place() {
+    public String location() {
         if (hasFailover()) {
             return folder + " on the primary " + host + " (" + address + ")";
         }

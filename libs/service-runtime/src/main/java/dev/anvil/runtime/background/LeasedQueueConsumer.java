@@ -36,7 +36,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
     private final Queue<I> queue;
     private final Consumer<I> execution;
     private final Function<I, String> description;
-    private final Semaphore places;
+    private final Semaphore permits;
     private final AtomicLong executed = new AtomicLong();
     private boolean lastLeaseFailed;
 
@@ -65,7 +65,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         this.queue = queue;
         this.execution = execution;
         this.description = description;
-        this.places = new Semaphore(concurrency);
+        this.permits = new Semaphore(concurrency);
     }
 
     @Override
@@ -73,11 +73,11 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         if (concurrency == 0) {
             return DISABLED;
         }
-        // Long items may occupy all places, and the wait for them must not look like a hang.
-        if (!places.tryAcquire(1, TimeUnit.MINUTES)) {
+        // Long items may occupy all permits, and the wait for them must not look like a hang.
+        if (!permits.tryAcquire(1, TimeUnit.MINUTES)) {
             return NO_PAUSE;
         }
-        int free = 1 + places.drainPermits();
+        int free = 1 + permits.drainPermits();
         List<I> leased = List.of();
         // A task counts as failing until a run ends, so the attempt after a failure does not wait for items.
         boolean mayWait = !lastLeaseFailed;
@@ -86,7 +86,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
             leased = queue.lease(free, mayWait);
             lastLeaseFailed = false;
         } finally {
-            places.release(free - leased.size());
+            permits.release(free - leased.size());
         }
         leased.forEach(item -> Thread.ofVirtual().name(name).start(BackgroundTask.watched(() -> execute(item))));
         return !leased.isEmpty() && leased.size() < free ? collectDelay : NO_PAUSE;
@@ -99,13 +99,13 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         } catch (RuntimeException | Error e) {
             LOG.warn("Background task {} will repeat {}", name, description.apply(item), e);
         } finally {
-            places.release();
+            permits.release();
         }
     }
 
     /** Waits until nothing is executed any more. Returns false after the timeout. Nothing is executed afterwards. */
     public boolean awaitEnd(Duration timeout) throws InterruptedException {
-        return places.tryAcquire(concurrency, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return permits.tryAcquire(concurrency, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

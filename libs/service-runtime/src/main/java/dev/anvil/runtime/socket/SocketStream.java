@@ -26,7 +26,7 @@ final class SocketStream {
     /** A unit of the usual size leaves in one system call, because each call may wake the receiver. */
     private static final int SEND_BYTES = 260 << 10;
 
-    /** An engine demands this much room for a record, which has at most 16 KiB of content. */
+    /** An engine demands this much buffer space for a record, which has at most 16 KiB of content. */
     private static final int RECORD_BYTES = 20 << 10;
 
     private final SocketChannel channel;

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Timeout;
 class LeasedQueueConsumerTest {
     private final BlockingQueue<Integer> limits = new LinkedBlockingQueue<>();
 
-    /** Returns an item for each free place and remembers how many were free. */
+    /** Returns an item for each free permit and remembers how many were free. */
     private final LeasedQueueConsumer.Queue<Integer> fullQueue = (limit, _) -> {
         limits.add(limit);
         return List.of(1, 2, 3).subList(0, limit);
     };
 
     @Test
-    void leasesOnlyForFreePlaces() throws InterruptedException {
+    void leasesOnlyForFreePermits() throws InterruptedException {
         CountDownLatch end = new CountDownLatch(1);
         LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>(
                 "test",
@@ -36,14 +36,14 @@ class LeasedQueueConsumerTest {
                 },
                 Object::toString);
         assertThat(consumer.run()).isPositive();
-        // Waits for the place of the first item, because the other two are occupied.
+        // Waits for the permit of the first item, because the other two are occupied.
         consumer.run();
         assertThat(limits).containsExactly(3, 1);
         end.countDown();
     }
 
     @Test
-    void failuresReleaseTheirPlaces() throws InterruptedException {
+    void failuresReleaseTheirPermits() throws InterruptedException {
         LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>(
                 "test",
                 1,
@@ -88,7 +88,7 @@ class LeasedQueueConsumerTest {
     }
 
     @Test
-    void zeroPlacesDisableTheWork() throws InterruptedException {
+    void zeroPermitsDisableTheWork() throws InterruptedException {
         assertThat(new LeasedQueueConsumer<>("test", 0, fullQueue, _ -> {}, Object::toString).run())
                 .isEqualTo(Duration.ZERO);
         assertThat(limits).isEmpty();

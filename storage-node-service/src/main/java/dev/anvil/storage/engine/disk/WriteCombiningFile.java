@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The last block is usually not full. It is written as it is, and again together with the following data. The part
  * that was acknowledged is identical in both writes, so a power failure between them does no harm.
+ *
+ * <p>Writes must follow each other without gaps. A byte is first in {@link #currentBuffer}, then submitted to the drive
+ * ({@link #submittedUpTo}), and then known to be in the file ({@link #writtenUpTo}). A read beyond that last position
+ * flushes first. After a failed write, no flush or sync succeeds any more.
+ *
+ * <p>Syncs and reads may run beside the writer. The monitor of this object guards the buffer, and is not held while
+ * data is written to the drive, so the writer can fill the buffer during a sync. {@link #writeLock} orders the writes
+ * to the drive, and is taken before the monitor.
  */
 final class WriteCombiningFile implements DriveFile {
     private final ChannelFile file;
@@ -75,7 +83,10 @@ final class WriteCombiningFile implements DriveFile {
         }
     }
 
-    /** Within the file, whole blocks of zeros go to the drive directly, as the data that will replace them. */
+    /**
+     * Within the preallocated length, writes the zeros in whole blocks past the page cache, like the data that will
+     * replace them.
+     */
     @Override
     public void prepare(long position, ByteBuffer zeros) throws IOException {
         long end = position + zeros.remaining();
@@ -180,8 +191,8 @@ final class WriteCombiningFile implements DriveFile {
                 return;
             }
             before = asyncWrites.all();
-            // Flushing twice would be wrong: if the file grows, newer data may have been written to the last block in
-            // another way.
+            // The same bytes must not be written a second time. If the file has grown, a write through the page cache
+            // may have added newer data to the last block, which this would overwrite.
             if (end > submittedUpTo) {
                 writeLast();
             }
@@ -223,8 +234,9 @@ final class WriteCombiningFile implements DriveFile {
     }
 
     /**
-     * Records any failure, including a lack of memory or threads, because the bytes had been accepted. It is not
-     * reported as a full disk either, since the writer would then continue.
+     * Makes all later flushes and syncs fail, because bytes that {@link #write} had accepted are lost. This applies to
+     * any failure, including a lack of memory or threads. The failure must not look like a full disk, since the writer
+     * would then continue.
      */
     private IOException recordFailure(Throwable e) {
         IOException reason = e instanceof IOException failure ? failure : new IOException(FailureMessage.of(e), e);
@@ -252,7 +264,8 @@ final class WriteCombiningFile implements DriveFile {
                 if (!released) {
                     released = true;
                     staging.release(currentBuffer);
-                    // The file stays open for reads, and would keep the direct memory after the pool has dropped it.
+                    // The reference to the buffer is dropped. This file stays open for reads, and would otherwise keep
+                    // the direct memory after the pool has dropped it.
                     currentBuffer = ByteBuffer.allocate(0);
                 }
             }

@@ -131,7 +131,7 @@ public final class RocksDbStore implements IndexStore {
                 .incBackgroundThreadsIfNeeded(stores, Priority.LOW);
     }
 
-    /** Lets writes fail if less is free, so that the drive is opened again and finds another place for its index. */
+    /** Lets writes fail if less is free, so that the drive is opened again and finds another folder for its index. */
     public void requireFreeBytes(long required) {
         requiredFreeBytes = required;
     }

@@ -8,8 +8,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The 64 bytes before every payload. The checksum covers salt and position, so that a record from another place, or one
- * that a user stored in an object, is not mistaken for a record of this place.
+ * The 64 bytes before every payload. The checksum covers salt and position, so that a record from another location, or
+ * one that a user stored in an object, is not mistaken for a record of this location.
  * <pre>
  *  0 magic   4 type   5 synced end / 64   8 id, 16 bytes   24 number   28 payload length
  * 32 salt   40 position   48 total   56 CRC32C of the payload   60 CRC32C of the 60 bytes before
@@ -82,7 +82,7 @@ public record RecordHeader(
         return decode(buffer, salt, position) == null ? OptionalLong.empty() : OptionalLong.of(salt);
     }
 
-    /** Decodes the header at the buffer's position, or returns null if there is no valid header for this place. */
+    /** Decodes the header at the buffer's position, or returns null if there is no valid header for this location. */
     public static @Nullable RecordHeader decode(ByteBuffer buffer, long salt, long position) {
         int at = buffer.position();
         if (buffer.remaining() < SIZE || buffer.getInt(at) != MAGIC) {

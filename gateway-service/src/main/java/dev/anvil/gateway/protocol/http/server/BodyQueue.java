@@ -62,7 +62,7 @@ final class BodyQueue {
     }
 
     /** Returns how many more bytes the queue should take now, which can be negative. */
-    int room() {
+    int freeBytes() {
         return limit - bytes;
     }
 

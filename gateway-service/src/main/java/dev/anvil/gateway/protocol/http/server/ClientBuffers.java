@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientBuffers extends AdaptiveRecvByteBufAllocator {
     /**
      * Without arenas for direct memory, Netty does not move unsent data there. The chunks have only 512 KiB, and the
-     * threads have no caches, because a few small buffers would otherwise keep the chunks of a crowd that has left.
+     * threads have no caches, because a few small buffers would otherwise keep the chunks of many clients that have
+     * left.
      */
     static final ByteBufAllocator HEAP =
             new PooledByteBufAllocator(false, Runtime.getRuntime().availableProcessors(), 0, 8 << 10, 6, 0, 0, false);

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Limits the connections of both ports together, and charges them to the {@link ClientMemory}. Connections of other
- * nodes leave when they are recognized. Those with HTTP/2 have a limit of their own, and count here only as unfinished
- * connections, while they leave frames unread.
+ * nodes stop counting when they are recognized. Connections with HTTP/2 have a limit of their own, and count here only
+ * as unfinished connections, while they leave frames unread.
  *
  * <p>A connection that serves a request is never closed here, because the admission decides about requests. All others
  * have a deadline, and make room for others:
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>At the limit, a new connection replaces the one that has been idle for longest, or else the oldest one that has
  *       not sent a request. If there is none, the port stops accepting, and further clients wait in its backlog.
- *   <li>Unfinished connections need no key, so they get only half of the memory, and a quarter if they stall. The
- *       address with the most of them loses its oldest.
+ *   <li>A client needs no access key to open unfinished connections, so these get only half of the memory, and a
+ *       quarter if they stall. The address with the most of them loses its oldest.
  * </ul>
  */
 final class ClientConnections {
@@ -180,7 +180,10 @@ final class ClientConnections {
         }
     }
 
-    /** The rest of the memory is for reading requests, so that connections without a key cannot get them refused. */
+    /**
+     * Returns whether less than half of the headroom is free. That half is kept for reading requests, so that
+     * unauthenticated connections cannot cause their refusal.
+     */
     boolean isMemoryShort() {
         return memory.freeBytes() < memory.headroomBytes() / 2;
     }

@@ -39,13 +39,16 @@ import org.slf4j.LoggerFactory;
  * say otherwise.
  */
 public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
-    /** A limited client takes this many bytes after {@link #awaitRoom}, which is more than a unit. */
+    /**
+     * After {@link #awaitDrained}, a connection with {@linkplain #limitBuffers limited buffers} accepts this many
+     * bytes, which is more than a unit.
+     */
     public static final int REFILL_BYTES = 320 << 10;
 
-    /** The thread and the objects of a request. {@code CrowdsIT} compares it with the heap. */
+    /** The memory of the thread and the objects of a request. {@code CrowdsIT} compares it with the heap. */
     static final long THREAD_BYTES = 48 << 10;
 
-    /** The objects of a request whose thread has not begun, or has ended. */
+    /** The memory of a request whose thread has not begun, or has ended. */
     private static final int OBJECT_BYTES = 8 << 10;
 
     /** The size of the copies that wait for a limited client. */
@@ -153,8 +156,9 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     }
 
     /**
-     * Fails the response and calls the listener when the client has closed its side of the connection. Other responses
-     * continue then, because such a client may still read. An endless one would have to write twice to find out.
+     * Fails the response and calls the listener when the client has closed its side of the connection. This is meant
+     * for endless responses, which would otherwise have to write twice to notice that the client has gone. All other
+     * responses continue, because a client that has closed its side may still read.
      */
     public final void endWithClient(Runnable listener) {
         onLoop(() -> {
@@ -174,7 +178,10 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         }
     }
 
-    /** A thread is charged only now, since it has no stack while a burst of requests waits for the processors. */
+    /**
+     * Serves the request on its virtual thread. The memory of that thread is charged only now, because it has no stack
+     * while it waits for a processor during a burst of requests.
+     */
     private void run(ClientMemory memory) {
         long window = windowBytes();
         boolean fits = memory.freeBytes() >= THREAD_BYTES + window;
@@ -327,11 +334,11 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
      *
      * @return whether all bytes have left; otherwise the positions of the buffers tell how many
      */
-    public final boolean trySend(ByteBuffer[] bytes, long patienceNanos, SlowTransferDetector transfer)
+    public final boolean trySend(ByteBuffer[] bytes, long timeoutNanos, SlowTransferDetector transfer)
             throws IOException {
         long length = requireWithinLength(bytes);
         try {
-            return lend(bytes, patienceNanos, transfer);
+            return lend(bytes, timeoutNanos, transfer);
         } finally {
             sentBytes += length - Loan.remainingIn(bytes);
         }
@@ -347,7 +354,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         return length;
     }
 
-    private boolean lend(ByteBuffer[] bytes, long patienceNanos, SlowTransferDetector transfer) throws IOException {
+    private boolean lend(ByteBuffer[] bytes, long timeoutNanos, SlowTransferDetector transfer) throws IOException {
         ResponseHead head = headSent ? null : begun;
         headSent = true;
         long length = Loan.remainingIn(bytes);
@@ -357,7 +364,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
                 attempt(head);
                 loan.attempted();
             });
-            return loan.awaitAttempt() || waitForClient(patienceNanos, transfer, () -> loan.awaitSent(patienceNanos));
+            return loan.awaitAttempt() || waitForClient(timeoutNanos, transfer, () -> loan.awaitSent(timeoutNanos));
         } catch (InterruptedException _) {
             throw interrupted();
         } finally {
@@ -367,7 +374,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
     }
 
     /** Waits until the client has read most of what was sent. Returns false after the timeout. */
-    public final boolean awaitRoom(Duration timeout, SlowTransferDetector transfer) throws IOException {
+    public final boolean awaitDrained(Duration timeout, SlowTransferDetector transfer) throws IOException {
         loan.lend(Loan.NOTHING);
         onLoop(this::reportWhenDrained);
         return waitForClient(timeout.toNanos(), transfer, () -> loan.awaitSent(timeout.toNanos()));
@@ -408,7 +415,7 @@ public abstract sealed class Exchange permits Http1Exchange, Http2Exchange {
         return new InterruptedIOException("interrupted while waiting for a client");
     }
 
-    /** Keeps the system from buffering megabytes for this client. It cannot be undone. */
+    /** Keeps the operating system from buffering megabytes for this client. The limit cannot be lifted again. */
     public final void limitBuffers(SlowTransferDetector transfer) {
         if (!limited) {
             limited = true;

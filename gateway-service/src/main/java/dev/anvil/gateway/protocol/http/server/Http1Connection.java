@@ -45,10 +45,13 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     /** The connection ends after this many requests in a row that did not wait for the previous response. */
     private static final int MAX_PIPELINED_REQUESTS = 3;
 
-    /** An incomplete record keeps the buffer into which it was read. */
+    /** Reads with TLS are small, because an incomplete TLS record keeps the whole buffer into which it was read. */
     private static final int TLS_READ_BYTES = 32 << 10;
 
-    /** Linux doubles it, and by default allows no more. */
+    /**
+     * The send buffer after {@link Exchange#limitBuffers}. Linux doubles this value, and by default allows no larger
+     * one.
+     */
     static final int LIMITED_SOCKET_BYTES = 208 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Http1Connection.class);
@@ -92,8 +95,8 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     }
 
     private ByteBuf newReadBuffer() {
-        int room = exchange != null && decoder.isInBody() ? exchange.body.room() : 0;
-        int bytes = Math.max(room, ClientBuffers.SMALL_READ_BYTES);
+        int wanted = exchange != null && decoder.isInBody() ? exchange.body.freeBytes() : 0;
+        int bytes = Math.max(wanted, ClientBuffers.SMALL_READ_BYTES);
         return tls == null
                 ? ByteBufAllocator.DEFAULT.directBuffer(bytes)
                 : ClientBuffers.HEAP.heapBuffer(Math.min(bytes, TLS_READ_BYTES));
@@ -105,7 +108,7 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
         advance();
     }
 
-    /** An incomplete TLS record causes only this event. */
+    /** Charges the memory of an incomplete TLS record, which causes this event but no {@link #channelRead}. */
     @Override
     public void channelReadComplete(ChannelHandlerContext unused) {
         updateAccount();
@@ -230,9 +233,10 @@ final class Http1Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void updateReading() {
-        // The flag is set first, so that a reader that empties the queue meanwhile does not miss it.
+        // The field paused is set before the queue is checked. Otherwise a request that empties the queue in between
+        // would not resume the reading.
         paused = exchange != null && decoder.isInBody() && !closing;
-        boolean full = exchange != null && paused && exchange.body.room() <= 0;
+        boolean full = exchange != null && paused && exchange.body.freeBytes() <= 0;
         paused = full && paused;
         boolean waits = closing ? discardedBytes > MAX_DISCARDED_BYTES : hasPipelinedRequest();
         channel.config().setAutoRead(!full && !waits && !inputEnded);

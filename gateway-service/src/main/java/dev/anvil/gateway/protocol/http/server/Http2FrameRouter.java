@@ -35,6 +35,19 @@ import org.jspecify.annotations.Nullable;
  * Receives the frames of an HTTP/2 connection. Frames of S3 requests go to their {@link Http2Exchange}. On the shared
  * port, frames of gRPC calls are counted and passed on, because gRPC's own limit is the same for all methods and
  * applies to calls without credentials too.
+ *
+ * <p>The first headers of a stream decide its use, which is stored as a property of the stream:
+ *
+ * <ul>
+ *   <li>An {@link Http2Exchange} is an S3 request that has not been answered completely.
+ *   <li>An {@link UnusedBody} replaces the exchange after the response. The router discards what the client still
+ *       sends, for a limited time, and then resets the stream.
+ *   <li>A {@link GrpcCall} counts the memory of a call. If its method has a size limit, the router resets a stream that
+ *       exceeds it or does not send its request in time.
+ * </ul>
+ *
+ * <p>{@link #closed} releases what the stream holds, however it has ended. Each connection has its own router, which
+ * runs on the event loop of that connection and needs no locks.
  */
 final class Http2FrameRouter extends Http2FrameListenerDecorator {
     /** How much a stream can send before the gateway reads it. It does not affect the other streams. */

@@ -99,7 +99,7 @@ class ExchangeTest {
             }
             while (!sent) {
                 takenBack.countDown();
-                exchange.awaitRoom(Duration.ofMillis(100), transfer);
+                exchange.awaitDrained(Duration.ofMillis(100), transfer);
                 sent = exchange.trySend(Loan.NOTHING, 0, transfer);
             }
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Decides how long a writer waits for a silent drive. It counts intervals instead of reading a clock, so that a pause
  * of this process is not held against the drive. Not thread-safe.
  */
-public final class Patience {
+public final class SilenceTimer {
     public static final Duration INTERVAL = Duration.ofMillis(100);
 
     private final Predicate<Duration> givesUpAfter;
@@ -17,13 +17,13 @@ public final class Patience {
     private int intervals;
     private boolean exhausted;
 
-    Patience(Predicate<Duration> givesUpAfter) {
+    SilenceTimer(Predicate<Duration> givesUpAfter) {
         this.givesUpAfter = givesUpAfter;
     }
 
     /** Only the timeout of the call ends the wait. */
-    public static Patience unlimited() {
-        return new Patience(_ -> false);
+    public static SilenceTimer unlimited() {
+        return new SilenceTimer(_ -> false);
     }
 
     /**

@@ -19,14 +19,14 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * What new objects can still use. It is found by filling the drives on paper with the real placement: a sample of blobs
- * tells how fast each drive fills, and when one is full, the others continue with the scheme that they allow.
+ * The size of the objects that still fit. It is found by filling the drives on paper with the real placement: a sample
+ * of blobs tells how fast each drive fills, and when one is full, the others continue with the scheme that they allow.
  *
  * @param objectBytes the content that fits until writes are refused
  * @param protectedBytes the part of it that survives the loss of two drives, or of as many as the usual scheme
  * @param unusableBytes the space that is left then, because an object needs several drives or nodes
  */
-record Room(long objectBytes, long protectedBytes, long unusableBytes) {
+record UsableCapacity(long objectBytes, long protectedBytes, long unusableBytes) {
     /** Each round fills this part of the drives, so that the rounds grow with the logarithm of their number. */
     private static final int FILLED_DIVISOR = 8;
 
@@ -55,22 +55,26 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
         return free;
     }
 
-    /** Returns the room for large objects from a small sample, because uploads wait for it after each new view. */
+    /**
+     * Returns the usable capacity for large objects from a small sample, because uploads wait for it after each new
+     * view.
+     */
     static long estimate(PlacementView placement, Map<DriveId, Long> free) {
         return estimate(placement, free, Set.of(), LARGE_BLOBS).objectBytes();
     }
 
-    static Room estimate(
+    static UsableCapacity estimate(
             PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, PlacementSampler sampler) {
         return fill(placement, new HashMap<>(free), view -> sampler.estimate(view, slow));
     }
 
     /** @param slow the drives that writes avoid, which may cost space */
-    static Room exact(PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, PlacementSampler sampler) {
+    static UsableCapacity exact(
+            PlacementView placement, Map<DriveId, Long> free, Set<DriveId> slow, PlacementSampler sampler) {
         return fill(placement, new HashMap<>(free), view -> sampler.sample(view, slow));
     }
 
-    private static Room fill(
+    private static UsableCapacity fill(
             PlacementView placement, Map<DriveId, Long> free, Function<PlacementView, Sample> sampler) {
         double objectBytes = 0;
         double protectedBytes = 0;
@@ -88,7 +92,7 @@ record Room(long objectBytes, long protectedBytes, long unusableBytes) {
             view = placement.withWritable(free.keySet());
         }
         long unusable = free.values().stream().mapToLong(Long::longValue).sum();
-        return new Room(Math.round(objectBytes), Math.round(protectedBytes), unusable);
+        return new UsableCapacity(Math.round(objectBytes), Math.round(protectedBytes), unusable);
     }
 
     /** Removes at least one drive, and returns the bytes that all drives have taken until then. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class RoomTest {
+class UsableCapacityTest {
     private static final int OBJECT = 24;
 
     /** The layouts share it and the ids of their drives, so a sample that is used for other drives would be noticed. */
@@ -81,10 +81,10 @@ class RoomTest {
         }
         PlacementView view = new PlacementView(drives);
 
-        long promised = Room.exact(view, free, slow, SAMPLER).objectBytes();
+        long promised = UsableCapacity.exact(view, free, slow, SAMPLER).objectBytes();
 
-        assertThat(Room.estimate(view, free))
-                .isCloseTo(Room.exact(view, free, Set.of(), SAMPLER).objectBytes(), withinPercentage(10));
+        assertThat(UsableCapacity.estimate(view, free))
+                .isCloseTo(UsableCapacity.exact(view, free, Set.of(), SAMPLER).objectBytes(), withinPercentage(10));
         assertThat(promised).isCloseTo(fill(view, free, slow), withinPercentage(3));
     }
 
@@ -94,8 +94,8 @@ class RoomTest {
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = threads.getCurrentThreadAllocatedBytes();
 
-        var _ = new RoomCalculator(RoomCalculator.OWN_THREAD, Duration.ofMinutes(5))
-                .rooms(view, freeAfterWriting(0, view), Set.of());
+        var _ = new UsableCapacityCalculator(UsableCapacityCalculator.OWN_THREAD, Duration.ofMinutes(5))
+                .capacities(view, freeAfterWriting(0, view), Set.of());
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(5 << 20);
     }
@@ -104,15 +104,16 @@ class RoomTest {
     @ValueSource(ints = {18, 360})
     void writesChangeTheRoomWithoutNewSamples(int drives) {
         PlacementView view = unequalDrives(drives);
-        Room before = Room.exact(view, freeAfterWriting(0, view), Set.of(), counting);
+        UsableCapacity before = UsableCapacity.exact(view, freeAfterWriting(0, view), Set.of(), counting);
         assertThat(plans.getAndSet(0)).isPositive();
         Map<DriveId, Long> free = freeAfterWriting(100 << 20, view);
 
-        Room after = Room.exact(view, free, Set.of(), counting);
+        UsableCapacity after = UsableCapacity.exact(view, free, Set.of(), counting);
 
         assertThat(plans).hasValue(0);
         assertThat(after.objectBytes()).isLessThan(before.objectBytes());
-        assertThat(after).isEqualTo(Room.exact(view, free, Set.of(), new PlacementSampler(UnaryOperator.identity())));
+        assertThat(after)
+                .isEqualTo(UsableCapacity.exact(view, free, Set.of(), new PlacementSampler(UnaryOperator.identity())));
     }
 
     @Test
@@ -121,7 +122,7 @@ class RoomTest {
         Map<DriveId, Long> free = new HashMap<>();
         drives.forEach(drive -> free.put(drive.id(), drive.weight() / 10));
         Random random = new Random(1);
-        var _ = Room.exact(new PlacementView(drives), free, Set.of(), counting);
+        var _ = UsableCapacity.exact(new PlacementView(drives), free, Set.of(), counting);
         int plansOfFirstCall = plans.getAndSet(0);
 
         for (int call = 0; call < 20; call++) {
@@ -130,7 +131,7 @@ class RoomTest {
                     .map(drive -> new PlacementDrive(
                             drive.id(), drive.node(), "", drive.weight() + random.nextLong(1 << 30), DriveState.UP))
                     .toList();
-            var _ = Room.exact(new PlacementView(resized), free, Set.of(), counting);
+            var _ = UsableCapacity.exact(new PlacementView(resized), free, Set.of(), counting);
         }
 
         assertThat(plans.get() / 20).isLessThan(plansOfFirstCall / 4);
@@ -141,7 +142,7 @@ class RoomTest {
     void callersGetAnEstimateWhileTheCalculationIsDelayed() {
         PlacementView view = unequalDrives(18);
         Map<DriveId, Long> free = freeAfterWriting(0, view);
-        Room exact = Room.exact(view, free, Set.of(), SAMPLER);
+        UsableCapacity exact = UsableCapacity.exact(view, free, Set.of(), SAMPLER);
         List<Runnable> delayed = new ArrayList<>();
         Executor delaysTheFirst = work -> {
             if (delayed.isEmpty()) {
@@ -150,16 +151,16 @@ class RoomTest {
                 work.run();
             }
         };
-        RoomCalculator calculator = new RoomCalculator(delaysTheFirst, Duration.ofMillis(10));
+        UsableCapacityCalculator calculator = new UsableCapacityCalculator(delaysTheFirst, Duration.ofMillis(10));
 
         for (int call = 0; call < 2; call++) {
-            assertThat(calculator.rooms(view, free, Set.of()).large().objectBytes())
+            assertThat(calculator.capacities(view, free, Set.of()).large().objectBytes())
                     .isNotEqualTo(exact.objectBytes())
                     .isCloseTo(exact.objectBytes(), withinPercentage(10));
         }
         delayed.getFirst().run();
 
-        assertThat(calculator.rooms(view, free, Set.of()).large()).isEqualTo(exact);
+        assertThat(calculator.capacities(view, free, Set.of()).large()).isEqualTo(exact);
     }
 
     private static PlacementView unequalDrives(int count) {

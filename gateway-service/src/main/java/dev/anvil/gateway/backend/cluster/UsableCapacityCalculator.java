@@ -13,41 +13,44 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Calculates the {@link Room} within the deadline of a status. New samples can take seconds on busy processors. Callers
- * then get an estimate, while the calculation continues and caches its samples for later calls. Thread-safe.
+ * Calculates the {@link UsableCapacity} within the deadline of a status. New samples can take seconds on busy
+ * processors. Callers then get an estimate, while the calculation continues and caches its samples for later calls.
+ * Thread-safe.
  */
-final class RoomCalculator {
+final class UsableCapacityCalculator {
     /** A virtual thread would keep all other requests from its processor. */
     static final Executor OWN_THREAD =
-            work -> Thread.ofPlatform().daemon().name("room").start(work);
+            work -> Thread.ofPlatform().daemon().name("usable-capacity").start(work);
 
-    record Rooms(Room large, Room small) {}
+    record Capacities(UsableCapacity large, UsableCapacity small) {}
 
     private final Executor executor;
     private final Duration maxWait;
     private final PlacementSampler largeBlobs = new PlacementSampler(UnaryOperator.identity());
     private final PlacementSampler smallBlobs = new PlacementSampler(WritePlan::asCopies);
-    private CompletableFuture<Optional<Rooms>> calculation = CompletableFuture.completedFuture(Optional.empty());
+    private CompletableFuture<Optional<Capacities>> calculation = CompletableFuture.completedFuture(Optional.empty());
 
-    RoomCalculator(Executor executor, Duration maxWait) {
+    UsableCapacityCalculator(Executor executor, Duration maxWait) {
         this.executor = executor;
         this.maxWait = maxWait;
     }
 
     /** @param slow the drives that writes avoid, which may cost space */
-    Rooms rooms(PlacementView drives, Map<DriveId, Long> free, Set<DriveId> slow) {
+    Capacities capacities(PlacementView drives, Map<DriveId, Long> free, Set<DriveId> slow) {
         return exact(drives, free, slow)
-                .orElseGet(() -> new Rooms(
-                        Room.estimate(drives, free, slow, largeBlobs), Room.estimate(drives, free, slow, smallBlobs)));
+                .orElseGet(() -> new Capacities(
+                        UsableCapacity.estimate(drives, free, slow, largeBlobs),
+                        UsableCapacity.estimate(drives, free, slow, smallBlobs)));
     }
 
-    private synchronized Optional<Rooms> exact(PlacementView drives, Map<DriveId, Long> free, Set<DriveId> slow) {
+    private synchronized Optional<Capacities> exact(PlacementView drives, Map<DriveId, Long> free, Set<DriveId> slow) {
         if (!calculation.isDone()) {
             return Optional.empty();
         }
         calculation = CompletableFuture.supplyAsync(
-                () -> Optional.of(new Rooms(
-                        Room.exact(drives, free, slow, largeBlobs), Room.exact(drives, free, slow, smallBlobs))),
+                () -> Optional.of(new Capacities(
+                        UsableCapacity.exact(drives, free, slow, largeBlobs),
+                        UsableCapacity.exact(drives, free, slow, smallBlobs))),
                 executor);
         return calculation
                 .copy()

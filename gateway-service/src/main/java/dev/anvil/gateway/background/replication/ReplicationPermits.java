@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
  * the others. This is the <a href="https://learn.microsoft.com/azure/architecture/patterns/bulkhead">bulkhead
  * pattern</a>. One thread leases versions, and any thread releases them.
  */
-final class ReplicationPlaces {
-    /** The number of stores that can use all their places at the same time. */
+final class ReplicationPermits {
+    /** The number of stores that can use all their permits at the same time. */
     static final int MAX_BUSY_STORES = 8;
 
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration POLL_WHILE_BUSY = Duration.ofSeconds(1);
 
     private final ReplicationCatalogueBlockingStub queue;
-    private final int placesPerStore;
+    private final int permitsPerStore;
     private final Map<String, Integer> usedByEndpoint = new HashMap<>();
 
     /** The last lease that left out these stores found nothing, so it is not repeated before the next poll. */
@@ -34,18 +34,18 @@ final class ReplicationPlaces {
 
     private long nextPollNanos;
 
-    ReplicationPlaces(ReplicationCatalogueBlockingStub queue, int placesPerStore) {
+    ReplicationPermits(ReplicationCatalogueBlockingStub queue, int permitsPerStore) {
         this.queue = queue;
-        this.placesPerStore = placesPerStore;
+        this.permitsPerStore = permitsPerStore;
     }
 
-    /** Leases versions for the stores that have free places. The caller releases each of them. */
+    /** Leases versions for the stores that have free permits. The caller releases each of them. */
     List<UnreplicatedVersion> lease(int limit, Duration lease, boolean mayWait) {
         Set<String> busy;
         int free;
         synchronized (this) {
             try {
-                awaitPollOrFreePlace();
+                awaitPollOrFreePermit();
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return List.of();
@@ -53,10 +53,10 @@ final class ReplicationPlaces {
             busy = busyEndpoints();
             // All leased versions may be for the same store.
             free = usedByEndpoint.values().stream()
-                    .mapToInt(used -> placesPerStore - used)
-                    .filter(places -> places > 0)
+                    .mapToInt(used -> permitsPerStore - used)
+                    .filter(permits -> permits > 0)
                     .min()
-                    .orElse(placesPerStore);
+                    .orElse(permitsPerStore);
         }
         // During a wait in the queue, a store that becomes free would still be left out.
         Duration wait = mayWait && busy.isEmpty() ? WAIT : Duration.ZERO;
@@ -86,7 +86,7 @@ final class ReplicationPlaces {
         notifyAll();
     }
 
-    private synchronized void awaitPollOrFreePlace() throws InterruptedException {
+    private synchronized void awaitPollOrFreePermit() throws InterruptedException {
         while (!onlyStoresWithWork.isEmpty()
                 && onlyStoresWithWork.equals(busyEndpoints())
                 && nextPollNanos - System.nanoTime() > 0) {
@@ -96,7 +96,7 @@ final class ReplicationPlaces {
 
     private Set<String> busyEndpoints() {
         return usedByEndpoint.entrySet().stream()
-                .filter(used -> used.getValue() >= placesPerStore)
+                .filter(used -> used.getValue() >= permitsPerStore)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }
