@@ -216,7 +216,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} objects of the bucket {{ $labels.bucket }} were deleted or overwritten in a short time"
-          description: "To undo this: {{ if $labels.author }}anvil undo {{ $labels.bucket }} --by {{ $labels.author }} --since {{ $labels.undo_at }} --keep-new{{ else }}run the command that is printed by anvil history {{ $labels.bucket }}{{ end }}"
+          description: "To undo this, run the command that is printed by anvil history {{ $labels.bucket }}"
           runbook: docs/operations/monitoring.md#anvilmassdeletion
       - alert: AnvilOutboxStuck
         expr: max(anvil_outbox_entries) > 10000

@@ -275,9 +275,11 @@ begin
 end $$;
 
 -- The last bursts that the history covers, the newest first. A burst ends when its author pauses for over a minute.
-create or replace function list_bursts(p_bucket uuid, p_limit integer)
-returns table (author text, started timestamptz, ended timestamptz, written bigint, deleted bigint)
-language plpgsql stable set jit = off as $$
+-- first_removal is the time of its first deletion or overwrite, or null. removal_count has no authors, so that time is
+-- up to a minute too early if another author has removed objects just before.
+create or replace function bursts_of(p_bucket uuid, p_limit integer) returns table (
+    author text, started timestamptz, ended timestamptz, written bigint, deleted bigint, first_removal timestamptz
+) language plpgsql stable set jit = off as $$
 #variable_conflict use_column
 declare
     most_counts constant integer := 20000;
@@ -285,19 +287,32 @@ declare
 begin
     return query
     with counts as (
-        (select author, first_change, last_change, written, deleted from edit_count
+        (select author, first_change, last_change, written, deleted,
+            case when removed > 0 then first_change end as removing_from,
+            -- removal_count lacks some deletions, such as those of lifecycle rules.
+            case when deleted > removed then first_change end as exact_removal
+        from edit_count
         where bucket_id = p_bucket and minute > earliest - interval '2 minutes' order by minute desc limit most_counts)
         union all
-        select coalesce(author, ''), min(first_changed), max(changed), sum(written), sum(deleted) from usage_delta
+        select coalesce(author, ''), min(first_changed), max(changed), sum(written), sum(deleted), null,
+            min(first_changed) filter (where removed + deleted > 0)
+        from usage_delta
         where bucket_id = p_bucket and first_changed is not null group by 1, date_trunc('minute', first_changed)
     ), marked as (
         select *, first_change - interval '1 minute' > max(last_change) over (
             partition by author order by first_change rows between unbounded preceding and 1 preceding) as begins
         from counts where last_change > earliest
     ), numbered as (
-        select *, count(*) filter (where begins) over (partition by author order by first_change) as burst from marked)
-    select author, min(first_change), max(last_change), sum(written)::bigint, sum(deleted)::bigint
-    from numbered group by author, burst order by 3 desc limit p_limit;
+        select *, count(*) filter (where begins) over (partition by author order by first_change) as burst from marked
+    ), bursts as (
+        select author, min(first_change) as started, max(last_change) as ended, sum(written)::bigint as written,
+            sum(deleted)::bigint as deleted, min(removing_from) as removing_from, min(exact_removal) as exact_removal
+        from numbered group by author, burst order by 3 desc limit p_limit)
+    select author, started, ended, written, deleted, least(exact_removal, greatest(removing_from, (
+        select min(r.first_change) from removal_count r
+        where r.bucket_id = p_bucket and r.first_change <= ended
+            and r.minute between date_trunc('minute', removing_from) and removing_from + interval '1 minute')))
+    from bursts order by ended desc;
 end $$;
 
 create or replace function forget_edit_counts(p_memory interval, p_limit integer) returns integer

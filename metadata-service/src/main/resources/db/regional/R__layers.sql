@@ -32,9 +32,9 @@ as $$
         else is_object(p_first) = is_object(p_second) end
 $$;
 
--- A time as clients can pass it.
+-- A time for messages, in a form that the options of the command accept.
 create or replace function time_text(p_time timestamptz) returns text language sql stable
-as $$ select to_char(p_time at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') $$;
+as $$ select to_char(p_time at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS "UTC"') $$;
 
 -- A point in time is passed in the syntax of PointInTime: the name of a snapshot, or a time such as
 -- 2026-12-25T18:00:00Z. Null is the present.

@@ -18,6 +18,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -35,6 +37,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -52,7 +55,9 @@ import software.amazon.awssdk.services.s3.model.Tag;
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class HistoryCommandsIT {
-    private static final Pattern UNDO = Pattern.compile("to undo (?:this|deletions)[^:]*: \\S+ (.*)");
+    private static final Pattern UNDO =
+            Pattern.compile("to (?:undo this|undo deletions|bring back what)[^:]*: \\S+ (.*)");
+    private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");
 
     private final Instance up;
@@ -97,7 +102,10 @@ class HistoryCommandsIT {
     private static void undo(String output) {
         Matcher command = UNDO.matcher(output);
         assertThat(command.find()).as(output).isTrue();
-        Tool.Outcome finished = execute(List.of((command.group(1) + " --yes").split(" ")));
+        Tool.Outcome finished = execute(WORD.matcher(command.group(1) + " --yes")
+                .results()
+                .map(word -> word.group().replace("'", ""))
+                .toList());
         assertThat(finished.status()).as(finished.output()).isZero();
     }
 
@@ -230,7 +238,7 @@ class HistoryCommandsIT {
                 .contains("1 reverted")
                 .doesNotContain("to undo this");
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> !anvil("history forgetful").contains("--since"));
+                .until(() -> !anvil("history forgetful").contains("--at"));
     }
 
     @Test
@@ -278,6 +286,27 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void undoOffersTheMistakenSyncAndKeepsTheOneBeforeIt(@TempDir Path folder) throws IOException {
+        Map<String, String> good = Map.of("deleted", "good", "kept", "good", "replaced", "good");
+        for (String name : good.keySet()) {
+            Files.writeString(folder.resolve(name), good.get(name));
+        }
+        anvil("mb synced");
+        anvil("sync " + folder + " s3://synced");
+        assertThat(anvil("undo synced")).contains("to undo the last uploads by admin: ", " --by admin --since '");
+        Files.delete(folder.resolve("deleted"));
+        Files.writeString(folder.resolve("replaced"), "mistaken");
+        anvil("sync " + folder + " s3://synced --delete");
+
+        String offer = anvil("undo synced");
+
+        assertThat(offer).contains(" undo synced --last --data ").doesNotContain("--since");
+        undo(offer);
+        assertThat(content("synced")).isEqualTo(good);
+        assertThat(anvil("history synced")).containsPattern(" undo synced --at '[-0-9]{10} [:.0-9]+' --data ");
+    }
+
+    @Test
     void undoTakesBackWhatOneUserDidAndCanBeUndone() {
         Document guide = Document.read("docs/operations/history.md");
         String list = guide.command("anvil undo team-files").substring("anvil ".length());
@@ -307,11 +336,10 @@ class HistoryCommandsIT {
         String bursts = anvil(list);
         assertThat(bursts)
                 .containsPattern("ci-job +" + keyId + " +4 +1")
-                .contains("to undo the last changes by ci-job: ");
-        Matcher last = Pattern.compile("changes by \\S+: \\S+ (undo team-files --by [^: ]+ --since) '(.+?)'.*$")
-                .matcher(bursts);
-        assertThat(last.find()).as(bursts).isTrue();
-        assertThat(anvil(last.group(1), last.group(2), "--dry-run")).containsPattern("revert .* conflict");
+                .contains("what ci-job last deleted or overwrote: ", " undo team-files --last --by ci-job ");
+        assertThat(anvil("undo team-files --last --dry-run")).containsPattern("revert .* conflict");
+        assertThat(anvil("undo team-files --last --by ci-job --dry-run")).contains("would change 3 objects");
+        assertThat(refused("undo team-files --last --by ci")).contains("no recent deletion or overwrite by ci");
         assertThat(refused(undo))
                 .containsPattern("CONFLICT with .* conflict")
                 .contains("would change 4 objects", "--yes");
@@ -573,7 +601,7 @@ class HistoryCommandsIT {
         }
 
         assertThat(refused("undo namesake --by lifecycle --yes")).contains("nothing to undo");
-        assertThat(anvil("undo namesake")).containsPattern("changes by \\d+:lifecycle");
+        assertThat(anvil("undo namesake")).containsPattern("uploads by \\d+:lifecycle");
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.Listings;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.status.QuotaProtoConverter;
 import java.time.Instant;
 import java.util.Map;
@@ -103,7 +104,7 @@ final class AdminBucketCommands {
                 + new HumanReadableBytes(usage.getPendingBytes())
                 + "\nhistory   " + new HumanReadableBytes(usage.getHistoryBytes())
                 + ", of which snapshots and branches keep " + new HumanReadableBytes(usage.getSnapshotBytes())
-                + "\ncreated   " + Instant.ofEpochMilli(bucket.getCreatedMillis())
+                + "\ncreated   " + HumanReadableText.localTime(Instant.ofEpochMilli(bucket.getCreatedMillis()))
                 + "\nsettings  "
                 + (bucket.getSettingsMap().isEmpty()
                         ? "none"

@@ -8,6 +8,7 @@ import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.StoreHealth;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.finding.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -204,7 +205,7 @@ public final class AlertCommands {
                                         .setName(MUTE + kind)
                                         .putFields("until", until))
                                 .build()),
-                _ -> "muted " + kind + " until " + until);
+                _ -> "muted " + kind + " until " + HumanReadableText.localTime(Instant.parse(until)));
     }
 
     @Command(name = "unmute", description = "End a mute.")

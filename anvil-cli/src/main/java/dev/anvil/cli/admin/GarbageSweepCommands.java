@@ -71,7 +71,7 @@ final class GarbageSweepCommands {
 
     private static String text(SweepState state) {
         return state.getHalted()
-                ? "halted since " + Instant.ofEpochMilli(state.getHaltedMillis())
+                ? "halted since " + HumanReadableText.localTime(Instant.ofEpochMilli(state.getHaltedMillis()))
                         + ", because the catalogue was restored from a backup or may lack the latest writes."
                         + " No shards are deleted until `anvil admin sweep resume`"
                 : "not halted";

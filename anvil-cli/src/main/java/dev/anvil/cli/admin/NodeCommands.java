@@ -110,7 +110,7 @@ final class NodeCommands {
                         drive.problem()));
         return "node     " + node.nodeId()
                 + "\nname     " + node.name()
-                + "\nstate    " + node.state() + " since " + node.since()
+                + "\nstate    " + node.state() + " since " + HumanReadableText.localTime(node.since())
                 + "\nroles    " + String.join(", ", node.roles())
                 + "\naddress  " + node.address()
                 + "\nzone     " + (node.zone().isEmpty() ? "none" : node.zone())

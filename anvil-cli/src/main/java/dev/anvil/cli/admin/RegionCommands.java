@@ -8,6 +8,7 @@ import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.HumanReadableText;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,7 +58,8 @@ final class RegionCommands {
                 server -> find(server, regionName),
                 region -> "region    " + region.getName()
                         + "\nendpoint  " + (region.getEndpoint().isEmpty() ? "not set (--url)" : region.getEndpoint())
-                        + "\ncreated   " + Instant.ofEpochMilli(region.getCreatedMillis()));
+                        + "\ncreated   "
+                        + HumanReadableText.localTime(Instant.ofEpochMilli(region.getCreatedMillis())));
     }
 
     private static Region find(AdminClient server, String name) {

@@ -8,6 +8,7 @@ import dev.anvil.admin.v1.RetryTaskRequest;
 import dev.anvil.admin.v1.Task;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.Listings;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.status.EnumWords;
@@ -84,8 +85,8 @@ final class TaskCommands {
                 + "\nregion      " + task.getRegion()
                 + "\nsubject     " + task.getSubject()
                 + "\nattempts    " + task.getAttempts()
-                + "\ndue         " + Instant.ofEpochMilli(task.getDueMillis())
-                + "\ncreated     " + Instant.ofEpochMilli(task.getCreatedMillis())
+                + "\ndue         " + HumanReadableText.localTime(Instant.ofEpochMilli(task.getDueMillis()))
+                + "\ncreated     " + HumanReadableText.localTime(Instant.ofEpochMilli(task.getCreatedMillis()))
                 + "\nlast error  " + (task.getLastError().isEmpty() ? "none" : task.getLastError());
     }
 

@@ -15,6 +15,7 @@ import dev.anvil.client.Listings;
 import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.status.QuotaProtoConverter;
 import java.time.Instant;
 import java.util.Optional;
@@ -102,7 +103,8 @@ final class TenantCommands {
                             + "\nholds         " + usage.getObjects() + " objects, " + usage.getVersions()
                             + " versions, "
                             + new HumanReadableBytes(usage.getBytes())
-                            + "\ncreated       " + Instant.ofEpochMilli(tenant.getCreatedMillis());
+                            + "\ncreated       "
+                            + HumanReadableText.localTime(Instant.ofEpochMilli(tenant.getCreatedMillis()));
                 });
     }
 

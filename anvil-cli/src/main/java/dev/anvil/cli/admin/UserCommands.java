@@ -20,6 +20,7 @@ import dev.anvil.client.Listings;
 import dev.anvil.client.MessageFields;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.status.EnumWords;
 import io.grpc.Status;
@@ -356,7 +357,7 @@ public final class UserCommands {
     private static String expiry(User user) {
         return user.getExpiresMillis() == 0
                 ? "never"
-                : Instant.ofEpochMilli(user.getExpiresMillis()).toString();
+                : HumanReadableText.localTime(Instant.ofEpochMilli(user.getExpiresMillis()));
     }
 
     private static String describe(User user) {
@@ -366,6 +367,6 @@ public final class UserCommands {
                 + "\nenabled        " + user.getEnabled()
                 + "\nexpires        " + expiry(user)
                 + "\nolder secrets  " + user.getRetiringSecrets()
-                + "\ncreated        " + Instant.ofEpochMilli(user.getCreatedMillis());
+                + "\ncreated        " + HumanReadableText.localTime(Instant.ofEpochMilli(user.getCreatedMillis()));
     }
 }

@@ -2,13 +2,15 @@ package dev.anvil.cli.argument;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** An expiry: {@code 2027-01-31}, {@code 2027-01-31T12:00:00Z}, a duration from now, or {@code never}. */
+/** An expiry: {@code 2027-01-31}, {@code 2027-01-31T12:00:00Z}, a local time, a duration, or {@code never}. */
 public record Expiry(Optional<Instant> at) {
     /** Returns the time as messages contain it, in which 0 means never. */
     public long millis() {
@@ -28,6 +30,11 @@ public record Expiry(Optional<Instant> at) {
             return Optional.empty();
         }
         try {
+            if (text.contains(" ")) {
+                return Optional.of(LocalDateTime.parse(text.replace(' ', 'T'))
+                        .atZone(ZoneId.systemDefault())
+                        .toInstant());
+            }
             return Optional.of(
                     text.contains("T")
                             ? Instant.parse(text)

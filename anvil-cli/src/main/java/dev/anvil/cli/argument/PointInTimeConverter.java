@@ -1,6 +1,7 @@
 package dev.anvil.cli.argument;
 
 import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -11,7 +12,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
@@ -34,7 +34,7 @@ public final class PointInTimeConverter implements ITypeConverter<PointInTime> {
     private static final String TIME = "([0-9]{1,2}:[0-9]{2}(?::[0-9]{2}(?:\\.[0-9]{1,9})?)?)";
     private static final Pattern DAY_AND_TIME = Pattern.compile("(?:([a-z]+) (?:at )?)?" + TIME);
     private static final Pattern DATE_AND_TIME =
-            Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:[ t]" + TIME + " ?(z|[+-][0-9]{2}:[0-9]{2})?)?");
+            Pattern.compile("([0-9]{4}-[0-9]{2}-[0-9]{2})(?:[ t]" + TIME + " ?(z|utc|[+-][0-9]{2}:[0-9]{2})?)?");
     private static final Pattern SNAPSHOT = Pattern.compile("[a-z]\\S*");
 
     /** The clock of the server may be ahead, and its times are accepted as they were printed. */
@@ -65,12 +65,14 @@ public final class PointInTimeConverter implements ITypeConverter<PointInTime> {
         } catch (DateTimeException | IllegalArgumentException _) {
             throw new TypeConversionException("'" + argument + "' is not a point in time: write for example " + FORMS);
         }
-        // The command that undoes a change has the compact form, and may be far ahead after a wrong clock.
+        // The exact time in a printed command may be far ahead after a wrong clock.
         if (point instanceof PointInTime.Time(Instant time)
                 && !text.equals(point.toString())
+                && !text.contains(".")
                 && time.isAfter(clock.instant().plus(CLOCK_TOLERANCE))) {
             throw new TypeConversionException("'" + argument + "' is in the future: it is "
-                    + LocalDateTime.now(clock).truncatedTo(ChronoUnit.MINUTES) + " in the time zone "
+                    + HumanReadableText.exactTime(clock.instant().truncatedTo(ChronoUnit.SECONDS), clock.getZone())
+                    + " in the time zone "
                     + clock.getZone());
         }
         return point;
@@ -108,7 +110,7 @@ public final class PointInTimeConverter implements ITypeConverter<PointInTime> {
         LocalTime time = parts.group(2) == null ? LocalTime.MIDNIGHT : timeOfDay(parts.group(2));
         ZoneId zone = parts.group(3) == null
                 ? clock.getZone()
-                : ZoneOffset.of(parts.group(3).toUpperCase(Locale.ROOT));
+                : ZoneId.of(parts.group(3).toUpperCase(Locale.ROOT));
         return Optional.of(
                 ZonedDateTime.of(LocalDate.parse(parts.group(1)), time, zone).toInstant());
     }

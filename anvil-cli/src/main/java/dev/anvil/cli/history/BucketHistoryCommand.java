@@ -1,5 +1,6 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.Author;
 import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CancelChangeRequest;
@@ -214,11 +215,6 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     }
 
     private String massDeletion(MassDeletion deletion) {
-        String undo = history.undoCommand(ObjectSelection.wholeBucket(bucket)
-                .undo(deletion.getAuthor().getId(), deletion.getUndoAt())
-                .setUntil(deletion.getUndoUntil())
-                .setKeepNew(true)
-                .build());
         return "\nwarning: " + HumanReadableText.count(deletion.getObjects(), "object")
                 + " were deleted or overwritten since "
                 + HistoryOutputFormatter.time(deletion.getStarted())
@@ -228,7 +224,19 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                                 + history.command("undo", bucket)
                         : "\nto undo deletions and overwrites by "
                                 + (deletion.hasAuthor() ? "this author since then" : "all authors in that period")
-                                + ": " + undo)
+                                + ": " + undoCommand(deletion))
                 + "\nto dismiss this warning: " + history.command("history", bucket, "--dismiss");
+    }
+
+    /** A name would also select the other keys of a user whose key was stolen, and the key of a role other sessions. */
+    private String undoCommand(MassDeletion deletion) {
+        Author author = deletion.getAuthor();
+        boolean isUser =
+                !author.getName().contains("/") && author.getAccessKeyId().matches("\\p{Alnum}[^:]*");
+        return history.undoCommand(ObjectSelection.wholeBucket(bucket)
+                .undo(isUser ? author.getAccessKeyId() : author.getId(), deletion.getUndoAt())
+                .setUntil(deletion.getUndoUntil())
+                .setKeepNew(true)
+                .build());
     }
 }

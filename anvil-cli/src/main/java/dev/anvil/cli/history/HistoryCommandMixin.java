@@ -100,28 +100,32 @@ final class HistoryCommandMixin {
 
     /** Returns the command that takes back this change and no other. A restore would also discard all later work. */
     String undoCommand(ObjectSelection objects, BucketChange change) {
-        return undoCommand(objects.undo(change.getAuthor().getId(), change.getUndoAt())
-                .setUntil(change.getPublishedAt())
-                .build());
+        return undoCommand(objects, List.of("--at", HistoryOutputFormatter.argument(change.getPublishedAt())));
     }
 
     /** Returns the command that sends this request. */
     String undoCommand(UndoRequest request) {
-        ObjectSelection objects = new ObjectSelection(request.getBucket(), request.getPrefix(), request.getSingleKey());
-        List<String> arguments = new ArrayList<>(List.of("undo", objects.toString()));
-        if (request.getSingleKey()) {
-            arguments.add("--single-key");
-        }
+        List<String> options = new ArrayList<>();
         if (!request.getBy().isEmpty()) {
-            arguments.addAll(List.of("--by", request.getBy()));
+            options.addAll(List.of("--by", request.getBy()));
         }
-        arguments.addAll(List.of("--since", request.getSince()));
+        options.addAll(List.of("--since", HistoryOutputFormatter.argument(request.getSince())));
         if (!request.getUntil().isEmpty()) {
-            arguments.addAll(List.of("--until", request.getUntil()));
+            options.addAll(List.of("--until", HistoryOutputFormatter.argument(request.getUntil())));
         }
         if (request.getKeepNew()) {
-            arguments.add("--keep-new");
+            options.add("--keep-new");
         }
+        return undoCommand(
+                new ObjectSelection(request.getBucket(), request.getPrefix(), request.getSingleKey()), options);
+    }
+
+    String undoCommand(ObjectSelection objects, List<String> options) {
+        List<String> arguments = new ArrayList<>(List.of("undo", objects.toString()));
+        if (objects.singleKey()) {
+            arguments.add("--single-key");
+        }
+        arguments.addAll(options);
         return command(arguments.toArray(String[]::new));
     }
 

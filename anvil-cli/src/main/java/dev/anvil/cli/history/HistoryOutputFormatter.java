@@ -10,20 +10,18 @@ import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Formats times, counts and changes for the commands of this package. */
 final class HistoryOutputFormatter {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss xxx", Locale.ROOT);
-
     private HistoryOutputFormatter() {}
 
     /** Formats a time in the local time zone, in a form that the options accept. */
     static String time(Instant time) {
-        return TIME.format(time.atZone(ZoneId.systemDefault()));
+        return HumanReadableText.localTime(time);
     }
 
     /** Returns a hyphen for a field that is absent. */
@@ -41,6 +39,13 @@ final class HistoryOutputFormatter {
             case PointInTime.SnapshotName(String name) -> "snapshot " + name;
             case PointInTime.Time(Instant time) -> time(time);
         };
+    }
+
+    /** Returns the value for an option that selects exactly this point, which is in the syntax of the API. */
+    static String argument(String point) {
+        return PointInTime.parse(point) instanceof PointInTime.Time(Instant time)
+                ? HumanReadableText.exactTime(time, ZoneId.systemDefault())
+                : point;
     }
 
     static String totals(BucketChange change) {
@@ -65,17 +70,25 @@ final class HistoryOutputFormatter {
         return author.getName().isEmpty() ? "an unknown author" : author.getName();
     }
 
-    /**
-     * Returns a value of {@code --by} that selects this author and none of the others. A name would not do, because the
-     * author may belong to another account.
-     */
-    static String filter(Author author, List<Author> all) {
-        return Stream.of(author.getAccessKeyId())
+    /** Returns whether a value of {@code --by} selects an author, for a caller of this account (SQL: is_by). */
+    static boolean selects(String by, Author author, String account) {
+        String id = author.getId();
+        if (by.contains(":")) {
+            return (id + ":").startsWith(by + ":") || id.startsWith(by + "/");
+        }
+        if (Set.of("anonymous", "lifecycle", "access-log").contains(by)) {
+            return id.equals(":" + by + ":");
+        }
+        return by.equals(author.getAccessKeyId())
+                || (author.getAccountId().equals(account) && (author.getName() + "/").startsWith(by + "/"));
+    }
+
+    /** Returns the most readable value of {@code --by} that selects this author and none of the others. */
+    static String filter(Author author, List<Author> all, String account) {
+        return Stream.of(author.getName(), author.getAccessKeyId())
                 // An argument that begins with - is an option, and one with @ a file.
-                .filter(text -> !text.isEmpty() && Character.isLetterOrDigit(text.charAt(0)))
-                .filter(text -> all.stream()
-                        .allMatch(
-                                other -> other.equals(author) || !other.getId().contains(":" + text)))
+                .filter(by -> !by.isEmpty() && Character.isLetterOrDigit(by.charAt(0)))
+                .filter(by -> all.stream().allMatch(other -> selects(by, other, account) == other.equals(author)))
                 .findFirst()
                 .orElse(author.getId());
     }

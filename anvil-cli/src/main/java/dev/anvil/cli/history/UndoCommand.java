@@ -1,5 +1,6 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.Author;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.Burst;
 import dev.anvil.api.v1.GetHistoryRequest;
@@ -22,9 +23,11 @@ import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,19 +35,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the bursts of a bucket, or takes back what one author did. */
+/** Lists the bursts of a bucket, or takes back the last removals or all that one author did. */
 @Command(
         name = "undo",
-        description = "Take back what one user, access key or role did, and keep the work of all others.",
+        description =
+                "Take back the last mistake, or all that one user, access key or role did, and keep the work of others.",
         footer = {
             "",
-            "Without --by and --since, it lists who has changed the bucket. Otherwise it shows what it will do, and"
+            "Without options, it lists who has changed the bucket. Otherwise it shows what it will do, and"
                     + " asks. Objects that others have changed afterwards stay as they are. All other objects change"
                     + " at the same moment, and the undo can itself be undone. If the history no longer covers the whole"
                     + " period, it undoes the changes that are left, and then exits with 1.",
             "",
             "Examples:",
             "  anvil undo photos",
+            "  anvil undo photos --last",
             "  anvil undo photos --by ci-job --since '2h ago'"
         })
 public final class UndoCommand implements Callable<Integer> {
@@ -60,6 +65,12 @@ public final class UndoCommand implements Callable<Integer> {
             converter = ObjectReference.WithPrefix.class,
             description = "The bucket or the prefix.")
     private ObjectReference location = new ObjectReference("", "");
+
+    @Option(
+            names = "--last",
+            description = "Bring back what was last deleted or overwritten, by anybody or by the author in --by."
+                    + " Uploads stay.")
+    private boolean last;
 
     @Option(
             names = "--by",
@@ -81,6 +92,13 @@ public final class UndoCommand implements Callable<Integer> {
             converter = PointInTimeConverter.class,
             description = "Only changes up to this time.")
     private @Nullable PointInTime until;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            converter = PointInTimeConverter.class,
+            description = "Only the restore, undo or merge at exactly this time, which its output has named.")
+    private @Nullable PointInTime at;
 
     @Option(names = "--single-key", description = "Only the object whose key is PREFIX.")
     private boolean singleKey;
@@ -107,22 +125,26 @@ public final class UndoCommand implements Callable<Integer> {
             throw new CommandFailure("--by is empty: name a user, an access key or a role");
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
-        if (by != null || since != null) {
+        if ((last || at != null) && (since != null || until != null || (last && at != null))) {
+            throw new CommandFailure("choose the changes with only one of --last, --at, and --since or --until");
+        }
+        if (last || at != null || by != null || since != null) {
             return history.withBucket(objects.bucket(), server -> undo(server.history(), objects));
         }
         if (confirmed || keepNew || until != null) {
-            throw new CommandFailure("nothing was changed: choose what to undo with --by or --since");
+            throw new CommandFailure("nothing was changed: choose what to undo with --last, --by or --since");
         }
-        ListBurstsResponse bursts = history.withBucket(
-                objects.bucket(),
-                server -> server.history()
-                        .listBursts(ListBurstsRequest.newBuilder()
-                                .setBucket(objects.bucket())
-                                .build()));
-        return history.show(bursts, () -> list(bursts.getBurstsList(), objects));
+        ListBurstsResponse bursts = history.withBucket(objects.bucket(), server -> bursts(server.history()));
+        return history.show(bursts, () -> list(bursts, objects));
     }
 
-    private String list(List<Burst> bursts, ObjectSelection objects) {
+    private ListBurstsResponse bursts(HistoryServiceBlockingStub server) {
+        return server.listBursts(
+                ListBurstsRequest.newBuilder().setBucket(location.bucket()).build());
+    }
+
+    private String list(ListBurstsResponse listed, ObjectSelection objects) {
+        List<Burst> bursts = listed.getBurstsList();
         if (bursts.isEmpty()) {
             return "the history of " + objects.bucket() + " has no changes of the last week";
         }
@@ -140,34 +162,102 @@ public final class UndoCommand implements Callable<Integer> {
         }
         return table.render()
                 + (objects.prefix().isEmpty() ? "" : "these are the changes of the whole bucket\n")
-                + suggestions(bursts, objects);
+                + suggestions(listed, objects);
     }
 
     /** The newest changes are often good ones that followed the damage, so several authors get a command. */
-    private String suggestions(List<Burst> newestFirst, ObjectSelection objects) {
-        var authors = newestFirst.stream().map(Burst::getAuthor).toList();
-        SequencedMap<String, String> byAuthor = new LinkedHashMap<>();
-        for (Burst burst : newestFirst) {
-            if (burst.hasAuthor() && byAuthor.size() < MAX_SUGGESTIONS) {
-                // Whole seconds are exact enough, because a minute lies between two bursts of an author.
-                String start = HistoryOutputFormatter.point(PointInTime.parse(burst.getSince()));
-                String author = HistoryOutputFormatter.filter(burst.getAuthor(), authors);
-                String undo = history.undoCommand(objects.undo(author, start).build());
-                byAuthor.putIfAbsent(
-                        author,
-                        "to undo the last changes by " + HistoryOutputFormatter.name(burst.getAuthor()) + ": " + undo);
+    private String suggestions(ListBurstsResponse listed, ObjectSelection objects) {
+        List<Author> authors =
+                listed.getBurstsList().stream().map(Burst::getAuthor).toList();
+        List<String> lines = new ArrayList<>();
+        Set<Author> seen = new HashSet<>();
+        for (Burst burst : removals(listed, null)) {
+            if (lines.size() < MAX_SUGGESTIONS && seen.add(burst.getAuthor())) {
+                String author = HistoryOutputFormatter.filter(burst.getAuthor(), authors, listed.getAccountId());
+                List<String> options = lines.isEmpty() ? List.of("--last") : List.of("--last", "--by", author);
+                lines.add("to bring back what " + HistoryOutputFormatter.name(burst.getAuthor())
+                        + " last deleted or overwrote: " + history.undoCommand(objects, options));
             }
         }
-        return String.join("\n", byAuthor.reversed().values());
+        Burst newest = listed.getBursts(0);
+        if (newest.hasAuthor() && newest.getRemovalsSince().isEmpty()) {
+            // Whole seconds are exact enough, because a minute lies between two bursts of an author.
+            String start = HistoryOutputFormatter.point(PointInTime.parse(newest.getSince()));
+            String author = HistoryOutputFormatter.filter(newest.getAuthor(), authors, listed.getAccountId());
+            lines.add("to undo the last uploads by " + HistoryOutputFormatter.name(newest.getAuthor()) + ": "
+                    + history.undoCommand(objects, List.of("--by", author, "--since", start)));
+        }
+        return String.join("\n", lines.reversed());
+    }
+
+    /** Returns the bursts with deletions or overwrites, beginning with the one in which these began last. */
+    private static List<Burst> removals(ListBurstsResponse listed, @Nullable String by) {
+        return listed.getBurstsList().stream()
+                .filter(burst -> burst.hasAuthor() && !burst.getRemovalsSince().isEmpty())
+                // Lifecycle rules delete objects all the time, and would hide the mistake of a person.
+                .filter(burst -> by == null
+                        ? !burst.getAuthor().getId().equals(dev.anvil.model.Author.LIFECYCLE.id())
+                        : HistoryOutputFormatter.selects(by, burst.getAuthor(), listed.getAccountId()))
+                .sorted(Comparator.comparing(UndoCommand::removalsSince).reversed())
+                .toList();
+    }
+
+    private static Instant removalsSince(Burst burst) {
+        return ((PointInTime.Time) PointInTime.parse(burst.getRemovalsSince())).value();
+    }
+
+    /**
+     * The edits that the options select.
+     *
+     * @param by a filter for authors, or empty for all
+     * @param author the same in words
+     */
+    private record Edits(
+            String by,
+            String author,
+            PointInTime since,
+            @Nullable PointInTime until) {}
+
+    private Edits selectedEdits(HistoryServiceBlockingStub server, Instant now) {
+        if (last) {
+            Burst burst = removals(bursts(server), by).stream()
+                    .findFirst()
+                    .orElseThrow(() -> new CommandFailure("the history has no recent deletion or overwrite"
+                            + (by == null ? "" : " by " + by) + ": `" + history.command("undo", location.bucket())
+                            + "` lists who has changed the bucket"));
+            return new Edits(
+                    burst.getAuthor().getId(),
+                    HistoryOutputFormatter.name(burst.getAuthor()),
+                    PointInTime.parse(burst.getRemovalsSince()),
+                    PointInTime.parse(burst.getUntil()));
+        }
+        String filter = by == null ? "" : by;
+        String author = by == null ? "all authors" : by;
+        return switch (at) {
+            case null ->
+                new Edits(
+                        filter, author, since != null ? since : new PointInTime.Time(now.minus(DEFAULT_PERIOD)), until);
+            case PointInTime.Time(Instant time) -> new Edits(filter, author, PointInTime.Time.justBefore(time), at);
+            case PointInTime.SnapshotName(String name) ->
+                throw new CommandFailure("--at needs a time: for the changes since a snapshot, write --since " + name);
+        };
+    }
+
+    private String describe(Edits edits, PointInTime first, ObjectSelection objects) {
+        if (at != null) {
+            return "the change in " + objects + " at " + HistoryOutputFormatter.point(at);
+        }
+        return (last ? "the deletions and overwrites by " : "the changes by ") + edits.author() + " in " + objects
+                + " since " + HistoryOutputFormatter.point(first)
+                + (until == null ? "" : " until " + HistoryOutputFormatter.point(until));
     }
 
     private int undo(HistoryServiceBlockingStub server, ObjectSelection objects) {
         GetHistoryRequest ofBucket =
                 GetHistoryRequest.newBuilder().setBucket(location.bucket()).build();
         History state = server.getHistory(ofBucket);
-        PointInTime requested = since != null
-                ? since
-                : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
+        Edits edits = selectedEdits(server, MessageTimes.instant(state.getNow()));
+        PointInTime requested = edits.since();
         PointInTime first = isBeforeHistory(requested, state)
                 ? new PointInTime.Time(MessageTimes.instant(state.getEarliest()))
                 : requested;
@@ -175,19 +265,17 @@ public final class UndoCommand implements Callable<Integer> {
             history.print("warning: " + loss(state));
         }
         // An undo for all authors must not take back what they do while the question waits for its answer.
-        PointInTime last = until == null && by == null && !confirmed
+        PointInTime end = edits.until() == null && by == null && !confirmed
                 ? new PointInTime.Time(MessageTimes.instant(state.getNow()))
-                : until;
-        UndoRequest request = objects.undo(by == null ? "" : by, first.toString())
-                .setUntil(last == null ? "" : last.toString())
-                .setKeepNew(keepNew)
+                : edits.until();
+        UndoRequest request = objects.undo(edits.by(), first.toString())
+                .setUntil(end == null ? "" : end.toString())
+                .setKeepNew(keepNew || last)
                 .build();
         PlannedChange planned = change.withOptions(PlannedChange.undo(server, request));
-        String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since "
-                + HistoryOutputFormatter.point(first)
-                + (until == null ? "" : " until " + HistoryOutputFormatter.point(until));
+        String subject = describe(edits, first, objects);
         DifferencePages.Summary summary = change.preview(planned);
-        String advice = keepNew ? "" : adviceForDeletedUploads(server, request, summary.added());
+        String advice = request.getKeepNew() ? "" : adviceForDeletedUploads(server, request, summary.added());
         if (!advice.isEmpty()) {
             if (summary.objects() + summary.skipped() == 0 && !change.isDryRun()) {
                 throw new CommandFailure("nothing was changed: " + advice);
@@ -249,6 +337,6 @@ public final class UndoCommand implements Callable<Integer> {
     private boolean lacksChangesSince(PointInTime requested, History state) {
         return state.getTruncated()
                 && isBeforeHistory(requested, state)
-                && (since != null || HistoryMessages.isShorterThanRetention(state));
+                && (since != null || at != null || last || HistoryMessages.isShorterThanRetention(state));
     }
 }

@@ -40,7 +40,7 @@ public final class Table {
     }
 
     private static TextStyle.Cell cell(String heading, Object value, TextStyle style) {
-        String text = String.valueOf(value);
+        String text = value instanceof Instant time ? HumanReadableText.localTime(time) : String.valueOf(value);
         if (value instanceof TextStyle.Cell styled) {
             return styled;
         }

@@ -3,6 +3,7 @@ package dev.anvil.cli.argument;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Clock;
 import java.time.Instant;
@@ -37,10 +38,19 @@ class PointInTimeConverterTest {
         "2026-10-20 18:00, 2026-10-20T16:00:00Z",
         "2026-10-20 18:00:05 -05:00, 2026-10-20T23:00:05Z",
         "2026-10-20T18:00:05.123456Z, 2026-10-20T18:00:05.123456Z",
+        "2026-10-20 18:00:05 UTC, 2026-10-20T18:00:05Z",
         "20261020t180005123z, 2026-10-20T18:00:05.123Z"
     })
     void timesAreInTheLocalZoneUnlessTheyHaveAnOffset(String text, Instant expected) {
         assertThat(argument.convert(text)).isEqualTo(new PointInTime.Time(expected));
+    }
+
+    /** In Zurich, the first two are both at half past two. The last one was printed while the clock was wrong. */
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z", "2030-01-01T00:00:00.000001Z"})
+    void printedTimesAreReadBackExactly(Instant time) {
+        assertThat(argument.convert(HumanReadableText.exactTime(time, ZoneId.of("Europe/Zurich"))))
+                .isEqualTo(new PointInTime.Time(time));
     }
 
     @ParameterizedTest
@@ -76,6 +86,6 @@ class PointInTimeConverterTest {
     @Test
     void futureIsRefusedWithTheLocalTime() {
         assertThatThrownBy(() -> argument.convert("today 18:00"))
-                .hasMessageContaining("2026-10-26T10:30 in the time zone Europe/Zurich");
+                .hasMessageContaining("2026-10-26 10:30:00 in the time zone Europe/Zurich");
     }
 }

@@ -17,15 +17,16 @@ class HistoryOutputFormatterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1:job:KEY, 1:mary:OTHER, KEY",
+        "1:job:KEY, 1:mary:OTHER, job",
         "1:job:KEY, 1:job:OTHER, KEY",
-        "1:job:KEY, 2:job/session:, KEY",
+        "1:job:KEY, 2:job/session:, job",
+        "2:job:KEY, 1:mary:OTHER, KEY",
         "1:job:KEY, 1:job/session:KEY, 1:job:KEY",
-        "1:job:@file, 1:mary:OTHER, 1:job:@file",
-        ":lifecycle:, 1:lifecycle:KEY, :lifecycle:"
+        "2:job:@file, 1:mary:OTHER, 2:job:@file",
+        ":lifecycle:, 1:mary:KEY, lifecycle"
     })
     void suggestedFilterSelectsNoOtherAuthor(String id, String other, String filter) {
-        assertThat(HistoryOutputFormatter.filter(author(id), List.of(author(id), author(other))))
+        assertThat(HistoryOutputFormatter.filter(author(id), List.of(author(id), author(other)), "1"))
                 .isEqualTo(filter);
     }
 
@@ -33,6 +34,7 @@ class HistoryOutputFormatterTest {
         String[] parts = id.split(":", 3);
         return Author.newBuilder()
                 .setId(id)
+                .setAccountId(parts[0])
                 .setName(parts[1])
                 .setAccessKeyId(parts[2])
                 .build();

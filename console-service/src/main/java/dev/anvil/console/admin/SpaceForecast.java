@@ -6,11 +6,11 @@ import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.util.List;
 
-/** When the drives will be full. The catalogue keeps the samples of one hour, so the text names this basis. */
+/** When the drives will be full. The text is empty unless they have been filling steadily and fast. */
 final class SpaceForecast {
     private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
-    private static final Duration MIN_SPAN = Duration.ofMinutes(10);
-    private static final Duration HORIZON = Duration.ofDays(365);
+    private static final Duration SOON = Duration.ofMinutes(10);
+    private static final Duration HORIZON = Duration.ofDays(30);
 
     private SpaceForecast() {}
 
@@ -18,21 +18,14 @@ final class SpaceForecast {
         if (freeBytes == 0) {
             return "Uploads fail until space is free";
         }
-        SpaceGrowth growth = SpaceGrowth.of(samples);
-        Duration span = growth.span();
-        if (span.compareTo(MIN_SPAN) < 0) {
-            return "A forecast needs " + MIN_SPAN.toMinutes() + " minutes of measurements";
-        }
-        String basis = "the last " + span.toMinutes() + " minutes";
-        return growth.timeToFill(freeBytes)
-                .map(left -> inWords(left) + " at the growth of " + basis)
-                .orElse("No growth in " + basis);
+        return SpaceGrowth.of(samples)
+                .timeToFill(freeBytes)
+                .filter(left -> left.compareTo(HORIZON) < 0)
+                .map(left -> inWords(left) + " at the growth of the last " + SpaceGrowth.SPAN.toMinutes() + " minutes")
+                .orElse("");
     }
 
     private static String inWords(Duration left) {
-        if (left.compareTo(MIN_SPAN) < 0) {
-            return "Full within minutes";
-        }
-        return left.compareTo(HORIZON) > 0 ? "Lasts more than a year" : "Full in about " + FORMAT.duration(left);
+        return left.compareTo(SOON) < 0 ? "Full within minutes" : "Full in about " + FORMAT.duration(left);
     }
 }

@@ -11,7 +11,7 @@ public record SpaceTile(boolean almostFull, String room, String limits, String u
         return StoreHealth.space(server)
                 .map(use -> new SpaceTile(
                         space.isAlmostFull(use.getUnusableBytes()),
-                        "Room for " + SpaceFormatter.room(use),
+                        "Room for " + SpaceFormatter.roomInBrief(use) + " of files",
                         SpaceFormatter.limits(use),
                         SpaceFormatter.use(use)))
                 .orElseGet(() -> new SpaceTile(space.isAlmostFull(0), "", "", ""));

@@ -34,19 +34,26 @@ final class UndoController {
         this.gateway = gateway;
     }
 
-    /** Returns the dialog that lists what an undo would change, and its conflicts. */
+    /**
+     * Returns the dialog that lists what an undo would change, and its conflicts.
+     *
+     * @param removalsSince replaces {@code allSince} while new files are kept, so that files which the same burst has
+     *     uploaded and then overwritten are reverted
+     */
     @GetMapping("/buckets/{bucket}/history/undo")
     @ReservesMemory
     String preview(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam String by,
-            @RequestParam PointInTime since,
+            @RequestParam("since") PointInTime allSince,
             @RequestParam(required = false) @Nullable PointInTime until,
+            @RequestParam(required = false) @Nullable PointInTime removalsSince,
             @RequestParam(defaultValue = "false") boolean keepNew,
             ConsoleSession session,
             HttpServletRequest request,
             Model model) {
+        PointInTime since = keepNew && removalsSince != null ? removalsSince : allSince;
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
         DifferencePages.Summary summary =
                 ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED, request);
@@ -67,6 +74,8 @@ final class UndoController {
         model.addAttribute("by", by);
         model.addAttribute("author", describe(by));
         model.addAttribute("since", shortened ? new PointInTime.Time(earliest) : since);
+        model.addAttribute("allSince", allSince);
+        model.addAttribute("removalsSince", removalsSince);
         model.addAttribute("shortened", shortened);
         model.addAttribute("until", until);
         model.addAttribute("keepNew", keepNew);

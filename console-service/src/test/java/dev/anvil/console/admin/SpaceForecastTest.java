@@ -6,6 +6,7 @@ import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SpaceForecastTest {
@@ -24,27 +25,35 @@ class SpaceForecastTest {
                 capacity);
     }
 
-    @Test
-    void continuesTheGrowthUntilNothingIsFree() {
-        List<TrafficStatistics> samples = List.of(sample(0, 100, 9_999), sample(30, 150, 9_999));
+    private static List<TrafficStatistics> everyTenMinutes(long... used) {
+        return IntStream.range(0, used.length)
+                .mapToObj(i -> sample(10 * i, used[i], 9_999))
+                .toList();
+    }
 
-        assertThat(SpaceForecast.text(samples, 7_200))
+    @Test
+    void continuesTheSlowestGrowthUntilNothingIsFree() {
+        List<TrafficStatistics> samples = everyTenMinutes(100, 110, 900, 920);
+
+        assertThat(SpaceForecast.text(samples, 4_320))
                 .isEqualTo("Full in about 3 days at the growth of the last 30 minutes");
-        assertThat(SpaceForecast.text(samples, Long.MAX_VALUE)).startsWith("Lasts more than a year");
-        assertThat(SpaceForecast.text(samples, 1)).startsWith("Full within minutes");
+        assertThat(SpaceForecast.text(samples, Long.MAX_VALUE)).isEmpty();
+        assertThat(SpaceForecast.text(everyTenMinutes(0, 10, 20, 30), 1)).startsWith("Full within minutes");
         assertThat(SpaceForecast.text(samples, 0)).startsWith("Uploads fail");
     }
 
     @Test
-    void drivesThatAppearAreNoGrowth() {
-        assertThat(SpaceForecast.text(List.of(sample(0, 0, 0), sample(1, 500, 999), sample(21, 500, 999)), 100))
-                .isEqualTo("No growth in the last 20 minutes");
+    void aFirstUploadGivesNoForecast() {
+        assertThat(SpaceForecast.text(List.of(), 100)).isEmpty();
+        assertThat(SpaceForecast.text(everyTenMinutes(0, 500, 900), 100)).isEmpty();
+        assertThat(SpaceForecast.text(everyTenMinutes(0, 500, 900, 900), 100)).isEmpty();
     }
 
     @Test
-    void fewSamplesGiveNoForecast() {
-        assertThat(SpaceForecast.text(List.of(), 100)).startsWith("A forecast needs");
-        assertThat(SpaceForecast.text(List.of(sample(0, 0, 999), sample(2, 500, 999)), 100))
-                .startsWith("A forecast needs");
+    void drivesThatAppearAreNoGrowth() {
+        List<TrafficStatistics> samples =
+                List.of(sample(0, 0, 0), sample(10, 500, 999), sample(20, 600, 999), sample(30, 700, 999));
+
+        assertThat(SpaceForecast.text(samples, 100)).isEmpty();
     }
 }

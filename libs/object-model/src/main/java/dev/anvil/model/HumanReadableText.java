@@ -3,8 +3,10 @@ package dev.anvil.model;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Locale;
+import java.time.temporal.ChronoUnit;
 import java.util.function.IntPredicate;
 
 /** Formats values for people. */
@@ -64,7 +66,20 @@ public final class HumanReadableText {
 
     /** Formats a time in the local time zone, in a form that options accept: {@code 2026-12-24 18:00:05}. */
     public static String localTime(Instant time) {
-        return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
-                .format(time.atZone(ZoneId.systemDefault()));
+        return exactTime(time.truncatedTo(ChronoUnit.SECONDS), ZoneId.systemDefault());
+    }
+
+    /** The same for texts of a server, which does not know the time zone of its reader. */
+    public static String utcTime(Instant time) {
+        return exactTime(time.truncatedTo(ChronoUnit.SECONDS), ZoneOffset.UTC) + " UTC";
+    }
+
+    /** Includes the fraction of the second, and the offset during the hour that occurs twice in autumn. */
+    public static String exactTime(Instant time, ZoneId zone) {
+        ZonedDateTime local = time.atZone(zone);
+        boolean ambiguous =
+                zone.getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
+        return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(local).replace('T', ' ')
+                + (ambiguous ? " " + local.getOffset() : "");
     }
 }

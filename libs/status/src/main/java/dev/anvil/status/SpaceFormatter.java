@@ -19,6 +19,12 @@ public final class SpaceFormatter {
                         : "");
     }
 
+    /** Like {@link #room}, without the sizes of objects to which the two ends belong. */
+    public static String roomInBrief(SpaceDescription space) {
+        boolean differs = isNotable(space.getRoomBytes() - space.getRoomForSmallBytes(), space);
+        return (differs ? bytes(space.getRoomForSmallBytes()) + " to " : "") + bytes(space.getRoomBytes());
+    }
+
     public static String use(SpaceDescription space) {
         if (space.getDeletionHalted()) {
             return "the objects of the restored catalogue, and any newer data that it does not know";

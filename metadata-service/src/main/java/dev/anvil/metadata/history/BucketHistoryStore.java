@@ -101,7 +101,7 @@ public final class BucketHistoryStore {
 
     /** Returns the last bursts within the history, the newest first. */
     public List<Burst> bursts(BucketId bucket) {
-        return database.list(BucketHistoryStore::burst, "select * from list_bursts(?, ?)", bucket.value(), MAX_BURSTS);
+        return database.list(BucketHistoryStore::burst, "select * from bursts_of(?, ?)", bucket.value(), MAX_BURSTS);
     }
 
     private static Burst burst(ResultSet row, int index) throws SQLException {
@@ -112,6 +112,9 @@ public final class BucketHistoryStore {
                 .setDeleted(row.getLong("deleted"))
                 .setSince(justBefore(row, "started"))
                 .setUntil(new PointInTime.Time(SqlValues.instant(row, "ended")).toString());
+        if (row.getObject("first_removal") != null) {
+            burst.setRemovalsSince(justBefore(row, "first_removal"));
+        }
         MessageColumns.author(row).ifPresent(burst::setAuthor);
         return burst.build();
     }

@@ -128,6 +128,26 @@ class UndoIT {
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("alice", 2L, "job", 1L, "lifecycle", 1L, "older", 1L));
     }
 
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void theRemovalsOfABurstCanBeUndoneWithoutTheUploadsBeforeThem(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        List.of("deleted", "kept", "replaced").forEach(key -> HISTORY.put(bucket, key, 1, JOB));
+        assertThat(HISTORY.histories.bursts(bucket).getFirst().getRemovalsSince())
+                .isEmpty();
+        HISTORY.put(bucket, "replaced", 2, JOB);
+        HISTORY.delete(bucket, "deleted", null, JOB);
+
+        String since = HISTORY.histories.bursts(bucket).getFirst().getRemovalsSince();
+        CATALOGUE.usage.aggregate();
+
+        assertThat(HISTORY.histories.bursts(bucket))
+                .extracting(Burst::getRemovalsSince)
+                .containsExactly(since);
+        HISTORY.run(undo(bucket, JOB.id(), PointInTime.parse(since)));
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("deleted", 1L, "kept", 1L, "replaced", 1L));
+    }
+
     @Test
     void aPauseEndsABurstAndAMinuteHasALimitedNumberOfAuthors() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);

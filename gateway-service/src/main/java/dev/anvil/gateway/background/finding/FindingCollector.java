@@ -275,15 +275,8 @@ public final class FindingCollector {
             return "The history no longer covers all of it. `anvil undo " + deletion.getBucket()
                     + "` lists the changes that can still be undone.";
         }
-        boolean byAll = deletion.getAuthor().isEmpty();
-        boolean open = deletion.getUndoUntil().isEmpty();
-        return "To undo it, run `anvil undo " + deletion.getBucket() + (byAll ? "" : " --by " + deletion.getAuthor())
-                + " --since " + deletion.getUndoAt() + (open ? "" : " --until " + deletion.getUndoUntil())
-                + " --keep-new`. That takes back every deletion and overwrite by "
-                + (byAll ? "any author" : "this author")
-                + (open
-                        ? " since then."
-                        : " in that period. If it has continued, `anvil history " + deletion.getBucket()
-                                + "` prints the later end.");
+        // The command has exact times, and only the client knows the time zone of its user.
+        return "To undo it, open the bucket in the console, or run the command that `anvil history "
+                + deletion.getBucket() + "` prints.";
     }
 }

@@ -2,6 +2,7 @@ package dev.anvil.gateway.background.finding;
 
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -35,7 +36,7 @@ record Mute(Kind kind, Instant until) {
                         finding.subject(),
                         Severity.INFO,
                         finding.title(),
-                        finding.explanation() + " This is muted until " + until + ".",
+                        finding.explanation() + " This is muted until " + HumanReadableText.utcTime(until) + ".",
                         finding.page())
                 : finding;
     }

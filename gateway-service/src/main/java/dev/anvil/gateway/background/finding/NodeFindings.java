@@ -4,6 +4,7 @@ import static dev.anvil.model.QuantityFormat.count;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.Node;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -12,7 +13,6 @@ import dev.anvil.status.DrainDelays;
 import dev.anvil.status.NodeInfo;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +140,7 @@ final class NodeFindings {
                         Kind.MAINTENANCE,
                         subject,
                         Severity.INFO,
-                        "Node " + node.label() + " is in maintenance until " + until.truncatedTo(ChronoUnit.SECONDS),
+                        "Node " + node.label() + " is in maintenance until " + HumanReadableText.utcTime(until),
                         "Until then, its shards are not rebuilt while its drives are away. To end this, run"
                                 + " `anvil admin nodes maintenance " + node.nodeId() + " --end`."));
     }

@@ -21,9 +21,6 @@ import java.util.stream.Stream;
 
 /** The findings about the space of the drives and of the catalogue. */
 final class SpaceFindings {
-    /** A shorter burst of uploads says little about the next hours. */
-    private static final Duration MIN_SPAN = Duration.ofMinutes(30);
-
     private static final Duration HORIZON = Duration.ofDays(1);
 
     /** Twice the space at which the included server refuses additions. */
@@ -52,13 +49,13 @@ final class SpaceFindings {
         }
         SpaceGrowth growth = recentGrowth.get();
         return growth.timeToFill(usable)
-                .filter(left -> growth.span().compareTo(MIN_SPAN) >= 0 && left.compareTo(HORIZON) < 0)
+                .filter(left -> left.compareTo(HORIZON) < 0)
                 .map(left -> new Finding(
                         Kind.SPACE_LOW,
                         Severity.WARN,
                         "The drives will be full within " + count(left.toHours() + 1, "hour", "hours"),
-                        bytes(growth.bytes()) + " were added in the last "
-                                + growth.span().toMinutes() + " minutes, and " + bytes(usable)
+                        "At least " + bytes(growth.bytes()) + " were added in the last "
+                                + SpaceGrowth.SPAN.toMinutes() + " minutes, and " + bytes(usable)
                                 + " are free. " + advice));
     }
 
@@ -94,8 +91,8 @@ final class SpaceFindings {
     }
 
     static Optional<Finding> ofCatalogue(CatalogueServer server, boolean isFull, DriveSpace drives) {
-        String advice =
-                "Enlarge the disk of " + server.location() + ", or delete other files from it. More drives do not help.";
+        String advice = "Enlarge the disk of " + server.location()
+                + ", or delete other files from it. More drives do not help.";
         if (isFull) {
             return Optional.of(new Finding(
                     Kind.CATALOGUE_SPACE_LOW,

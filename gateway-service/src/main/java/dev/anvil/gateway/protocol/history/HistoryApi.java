@@ -277,7 +277,9 @@ final class HistoryApi {
 
     private ListBurstsResponse listBursts(ApiCaller caller, ListBurstsRequest request) {
         require(caller, toList(buckets.findOwn(caller, request.getBucket()), "", true));
-        return forward(caller, stub -> stub.listBursts(request));
+        return forward(caller, stub -> stub.listBursts(request)).toBuilder()
+                .setAccountId(caller.user().author().accountId())
+                .build();
     }
 
     private ListEditsResponse listEdits(ApiCaller caller, ListEditsRequest request) {

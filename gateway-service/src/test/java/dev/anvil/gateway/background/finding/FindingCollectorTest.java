@@ -133,11 +133,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
-    void theUndoOfAMassDeletionWithoutAnAuthorHasAnEnd() {
+    void aMassDeletionSaysHowToUndoIt() {
         deletions.add(deletion("END", ""));
         assertThat(collector.collect())
                 .map(Finding::text)
-                .anyMatch(text -> text.contains("`anvil undo photos --since THEN --until END --keep-new`"));
+                .anyMatch(text -> text.contains("the command that `anvil history photos` prints"));
     }
 
     @Test
@@ -274,9 +274,9 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
     @Test
     void spaceThatWillRunOutIsAFindingUnlessTheGrowthWasOnlyMeasuredBriefly() {
-        samples.addAll(List.of(sample(0, 40, 0), sample(10, 45, 0)));
+        samples.addAll(List.of(sample(0, 40, 0), sample(10, 44, 0), sample(20, 48, 0)));
         assertThat(kinds()).isEmpty();
-        samples.add(sample(30, 50, 0));
+        samples.add(sample(30, 52, 0));
         now = now.plusSeconds(1_200);
         assertThat(collector.collect())
                 .extracting(Finding::title)

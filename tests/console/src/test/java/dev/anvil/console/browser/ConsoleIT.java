@@ -1148,7 +1148,7 @@ class ConsoleIT {
         page.reload();
         assertThat(page.getByText("120 files were deleted or overwritten")).isVisible();
         link("Home").click();
-        assertThat(page.locator(".findings code")).containsText(new String[] {"anvil undo cleared "});
+        assertThat(page.locator(".findings code")).containsText(new String[] {"anvil history cleared"});
         page.getByText("120 objects in cleared were deleted or overwritten").click();
         click("Undo");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("the changes by cleanup-job");
@@ -1207,12 +1207,35 @@ class ConsoleIT {
     }
 
     @Test
+    void undoOffersTheDeletionsAndKeepsTheUploadsBeforeThem() {
+        SampleData data = createPlainBucket("synced", "deleted.txt", "kept.txt");
+        data.delete("synced", List.of("deleted.txt"));
+        Locator plan = page.getByRole(AriaRole.DIALOG).locator("td .badge");
+
+        assertThat(link("Undo and activity")).hasText("Undo");
+        link("Undo and activity").click();
+        page.locator(".bursts button").first().click();
+        assertThat(plan).hasText(new String[] {"Will bring back"});
+        assertThat(page.locator(".htmx-settling")).hasCount(0);
+        page.getByLabel("Keep the files").uncheck();
+        assertThat(plan).hasText(new String[] {"Will delete"});
+        assertThat(page.locator(".htmx-settling")).hasCount(0);
+        page.getByLabel("Keep the files").check();
+        assertThat(plan).hasText(new String[] {"Will bring back"});
+        clickInDialog("Undo");
+
+        assertThat(page.getByText("Undid the changes of 1 file")).isVisible();
+        page.navigate("/buckets/synced");
+        assertNames("deleted.txt", "kept.txt");
+    }
+
+    @Test
     void feedSliderAndFilesNameTheAuthor() {
         String key = "a+b & c/<i>.txt";
         SampleData data = createPlainBucket("traced", key);
         link("a+b & c").click();
         assertNames("<i>.txt");
-        link("Activity").click();
+        link("Undo and activity").click();
         click("Switch on");
         assertThat(page.getByText("No events yet")).isVisible();
         data.put("traced", "elsewhere.txt", "text/plain", "in another folder");
