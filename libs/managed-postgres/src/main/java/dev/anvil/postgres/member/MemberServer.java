@@ -62,7 +62,10 @@ final class MemberServer {
     private static final Logger LOG = LoggerFactory.getLogger(MemberServer.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
-    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
+
+    /** Only a write reveals a hanging disk, so every regular supervision writes. Any delay prolongs the outage. */
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
+
     static final Duration MAX_WAIT_FOR_STANDBYS = Duration.ofSeconds(3);
     static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
     private static final long HEADROOM_BYTES = 128L << 20;
