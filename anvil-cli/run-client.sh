@@ -23,7 +23,8 @@ node_java_options() {
         case "$previous $argument" in
             "--data "* | "server "[!-]*) data=$argument ;;
             # An ephemeral store has no settings.env. It rarely runs long enough for the second compiler to pay off.
-            *" --ephemeral") data=/dev/null given=${given:--XX:TieredStopAtLevel=1} ;;
+            # That choice would also shrink the code cache, and cause a full collection during the start.
+            *" --ephemeral") data=/dev/null given=${given:--XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m} ;;
             *" --data="*) data=${argument#--data=} ;;
             " join" | *" --network"*) network=true ;;
         esac

@@ -52,7 +52,7 @@ USER 10001:10001
 # Set this argument if the service uses another management port.
 ARG MANAGEMENT_PORT=20052
 ENV HEALTH_URL=http://127.0.0.1:${MANAGEMENT_PORT}/actuator/health/readiness
-HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-cp", "/app/*", "dev.anvil.runtime.health.ReadinessProbeCommand"]
+HEALTHCHECK --interval=15s --timeout=10s --start-period=3m --start-interval=2s CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-cp", "/app/*", "dev.anvil.runtime.health.ReadinessProbeCommand"]
 ENTRYPOINT ["java", "@/app/jvm-options", "@/app/service-options"]
 
 # ---- All services ----------------------------------------------------------------------------------------------------
@@ -78,7 +78,8 @@ COPY --chmod=755 deploy/images/entrypoint ${RELEASE}/app/run-client.sh /app/
 COPY --chmod=755 deploy/images/mc /usr/local/bin/mc
 USER 10001:10001
 
-# Creates the AOT cache of the JVM. That of the console is not used: it has 100 MB, and S3 does not wait for the console.
+# Creates the AOT cache of the JVM, and the databases for ephemeral stores. The cache of the console is not used: it has
+# 100 MB, and S3 does not wait for the console.
 FROM all AS trained
 ARG RELEASE
 COPY ${RELEASE}/app/benchmarks.jar /tmp/benchmarks.jar
@@ -103,10 +104,10 @@ COPY --from=trained-services /tmp/caches /
 # Runs a node by default, which also accepts the variables of MinIO. For other commands: docker exec CONTAINER anvil status.
 FROM all AS anvil
 LABEL org.opencontainers.image.title="anvil"
-COPY --from=trained /tmp/service.aot /app/
+COPY --from=trained /tmp/service.aot /tmp/databases.zip /app/
 ENV ANVIL_DATA=/data ANVIL_DEFAULT_BIND=0.0.0.0 \
     HEALTH_URL=http://127.0.0.1:20052/actuator/health/readiness
-HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD curl -fsS -o /dev/null "$HEALTH_URL"
+HEALTHCHECK --interval=15s --timeout=10s --start-period=3m --start-interval=500ms CMD curl -fsS -o /dev/null "$HEALTH_URL"
 VOLUME /data
 EXPOSE 9000 9001
 ENTRYPOINT ["/app/entrypoint"]

@@ -12,7 +12,9 @@ start_server() {
     if is_packed "$server_jar"; then unpack "$server_jar"; fi
     aot=$root/standalone/target/jvm-cache/aot-$(cut -d' ' -f1 "$app/.unpacked")-$(cache_key "$app/standalone.jar")
     [ -e "$aot" ] || "$root/standalone/create-aot-cache" "$aot" "$jdk" "$app" "$benchmarks_jar" "$*" "${server_options[@]}" || true
-    if [ -O "$aot" ]; then server_options+=(-XX:AOTCache="$aot/services.aot" -Xlog:aot=off); fi
+    if [ -O "$aot" ]; then
+        server_options+=(-XX:AOTCache="$aot/services.aot" -Xlog:aot=off "-Danvil.prepared-databases=$aot/databases.zip")
+    fi
     options="$(node_java_options "$@") $(detaching_java_options "$@")"
     exec "$jdk/bin/java" "${server_options[@]}" $options -jar "$app/standalone.jar" "$@"
 }

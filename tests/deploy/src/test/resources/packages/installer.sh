@@ -6,7 +6,7 @@ tar -xzf /release/anvil-*-linux-*.tar.gz -C /tmp/java --strip-components=1 --wil
 /tmp/java/runtime/bin/java -m jdk.httpserver -b 127.0.0.1 -p 8000 -d /tmp/releases >/dev/null &
 timeout 60 sh -c 'until curl -fsS -o /dev/null http://127.0.0.1:8000/; do sleep 0.2; done' 2>/dev/null
 cat >/home/stranger/commands <<'END'
-export ANVIL_RELEASES=http://127.0.0.1:8000 ANVIL_TRAINING_RUN=false
+export ANVIL_RELEASES=http://127.0.0.1:8000
 curl -fsSL "$ANVIL_RELEASES/latest/download/install.sh" | sh
 PATH=$HOME/.local/bin:$PATH
 anvil up --detach

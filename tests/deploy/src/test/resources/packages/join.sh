@@ -1,7 +1,7 @@
 # The Debian package joins a cluster as in docs/operations/scaling.md. The inviting node has other ports on the same machine.
 dpkg -i /release/anvil_*.deb
 useradd --create-home first
-first() { runuser -l first -c "ANVIL_TRAINING_RUN=false anvil $*"; }
+first() { runuser -l first -c "anvil $*"; }
 first up --detach --network 192.0.2.1 --api 0.0.0.0:7051 --s3 0.0.0.0:7000 --management 127.0.0.1:7052 --console off \
     --cluster /ip4/0.0.0.0/udp/7543/quic-v1
 first mb photos --data anvil-data

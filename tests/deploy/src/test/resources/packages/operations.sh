@@ -13,7 +13,7 @@ openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=anvil -addext subjectAltName
 chown anvil privkey.pem
 awk '/^```$/ { exit } found; /^```yaml/ { found = 1 }' /opt/anvil/docs/operations/apply.md >/etc/anvil/anvil.yml
 export SHOP_SECRET=the-secret-of-the-shop
-printf '%s\n' SHOP_SECRET=$SHOP_SECRET ANVIL_APPLY_ALLOW=SHOP_SECRET ANVIL_TRAINING_RUN=false >>/etc/anvil/anvil.conf
+printf '%s\n' SHOP_SECRET=$SHOP_SECRET ANVIL_APPLY_ALLOW=SHOP_SECRET >>/etc/anvil/anvil.conf
 
 # Only the capability of the service allows port 443.
 configure set 'ANVIL_DRIVES=/mnt/d{1...6}' ANVIL_TLS_CERTIFICATE="$PWD/fullchain.pem" ANVIL_TLS_KEY="$PWD/privkey.pem" \

@@ -104,8 +104,8 @@ final class DetachedProcessLauncher {
             printNewOutput(output);
         }
         out.println("Running in the background as process "
-                + Files.readString(folder.pid()).strip() + "; `" + InvokedCommandName.asTyped() + " down --data "
-                + folder
+                + Files.readString(folder.pid()).strip() + "; `" + InvokedCommandName.asTyped() + " down"
+                + UpCommand.dataOption(folder)
                 + "` stops it.");
     }
 

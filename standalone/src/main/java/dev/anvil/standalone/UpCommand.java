@@ -1,11 +1,14 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.Terminal;
+import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.member.MetadataAdmission;
@@ -20,6 +23,7 @@ import dev.anvil.standalone.service.AotContexts;
 import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.SeedFolder;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
@@ -67,6 +71,7 @@ import picocli.CommandLine.Spec;
             "  anvil up",
             "  anvil up --detach --data /srv/anvil --s3 0.0.0.0:9000 --drives /mnt/d{1...6}",
             "  anvil up --ephemeral --buckets photos",
+            "  anvil up --ephemeral --seed ./fixtures",
             "  anvil up --from-backup /mnt/backups",
             "  anvil up --domain s3.example.com",
             "  anvil up --roles storage,membership",
@@ -183,6 +188,7 @@ final class UpCommand implements Callable<Integer> {
     static int run(UpSettings settings, Optional<FolderRemover> temporaryFolder, boolean verbose)
             throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
+        Optional<SeedFolder> seed = SeedFolder.of(settings);
         create(folder);
         try (InstanceLock _ =
                 InstanceLock.acquire(folder).orElseThrow(() -> alreadyRunning(folder, OptionalLong.empty()))) {
@@ -196,13 +202,31 @@ final class UpCommand implements Callable<Integer> {
                     DetachedProcessLauncher.isDetached(),
                     Terminal.isPresent(),
                     verbose,
+                    dataOption(folder),
                     DetachedProcessLauncher.lastExit(),
                     new SelfLauncher(StandaloneApplication.class),
-                    StartManifest::apply,
+                    (current, accessKey, progress) -> {
+                        // The manifest comes first, because it may turn on versioning or encryption for the seed.
+                        StartManifest.apply(current, accessKey, progress);
+                        if (seed.isPresent()) {
+                            StartSeed.load(seed.get(), current, accessKey, progress);
+                        }
+                    },
                     temporaryFolder);
             new InstanceLifecycle(settings, launch).run();
         }
         return 0;
+    }
+
+    /** Returns the option for suggested commands, or nothing if they find the folder from this directory anyway. */
+    static String dataOption(DataFolder folder) {
+        Map<String, String> environment = System.getenv();
+        // Another terminal may lack the variable of the folder, and a profile or an endpoint would win over the folder.
+        boolean isFound = !environment.containsKey(DataFolder.VARIABLE)
+                && !environment.containsKey(InstanceVariables.ENDPOINT)
+                && Files.notExists(Profiles.of(environment).file(Profiles.DEFAULT))
+                && new DataFolder(DataFolder.defaultPath(environment)).equals(folder);
+        return isFound ? "" : " --data " + ShellArgumentQuoter.of(folder.toString());
     }
 
     private List<String> arguments() {

@@ -69,6 +69,72 @@ class EphemeralIT {
     }
 
     @Test
+    void seedOfTheDocumentIsLoadedBeforeTheStoreIsReady(@TempDir Path temporary) throws IOException {
+        Document page = Document.read("docs/operations/testcontainers.md");
+        Tool shell = shellIn(temporary);
+        Files.createDirectories(temporary.resolve("fixtures/empty"));
+        Files.createDirectories(temporary.resolve("fixtures/.git"));
+        try {
+            assertThat(shell.run("bash", "-ec", page.script("mkdir -p fixtures"))
+                            .succeeded()
+                            .output())
+                    .containsSubsequence("bucket invoices: 1 object loaded", "ready", "paid");
+            assertThat(shell.run("./anvil", "ls").succeeded().output()).contains("empty", "invoices");
+        } finally {
+            shell.run("./anvil", "down").succeeded();
+        }
+    }
+
+    @Test
+    void seedWithAnInvalidBucketNameIsRefusedAtOnce(@TempDir Path temporary) throws IOException {
+        Files.createDirectories(temporary.resolve("fixtures/My Photos"));
+
+        Tool.Outcome refused = shellIn(temporary).run("./anvil", "up", "--ephemeral", "--seed", "fixtures");
+
+        assertThat(refused.status()).isEqualTo(2);
+        assertThat(refused.output()).contains("--seed", "My Photos").doesNotContain("creating the databases");
+    }
+
+    @Test
+    @RunsIn(Level.OPERATIONS)
+    void failedSeedEndsTheStartAndIsCompletedOnlyOnce(@TempDir Path temporary) throws IOException {
+        Tool shell = shellIn(temporary);
+        Path bucket = Files.createDirectories(temporary.resolve("fixtures/photos"));
+        Files.writeString(bucket.resolve("early"), "first");
+        Path broken = Files.createSymbolicLink(bucket.resolve("late"), Path.of("missing"));
+        String[] up = {
+            "env",
+            "-u",
+            "GLOBAL_DATABASE_URL",
+            "CLUSTER_LISTEN_ADDR=/ip4/127.0.0.1/udp/0/quic-v1",
+            "./anvil",
+            "up",
+            "--detach",
+            "--seed",
+            "fixtures"
+        };
+        try {
+            assertThat(shell.run(up).output()).contains("the seed of the bucket photos is incomplete", "late");
+
+            Files.delete(broken);
+            Files.writeString(broken, "second");
+            Files.writeString(bucket.resolve("early"), "changed");
+            assertThat(shell.run(up).succeeded().output()).doesNotContain("--data");
+            assertThat(shell.run("./anvil", "cp", "s3://photos/early", "-").output())
+                    .isEqualTo("first");
+            shell.run("./anvil", "rm", "photos/late").succeeded();
+
+            shell.run("./anvil", "down").succeeded();
+            shell.run(up).succeeded();
+            assertThat(shell.run("./anvil", "ls", "photos").output())
+                    .contains("early")
+                    .doesNotContain("late");
+        } finally {
+            shell.run("./anvil", "down");
+        }
+    }
+
+    @Test
     void killedStoreLeavesNeitherItsFolderNorPostgres(@TempDir Path temporary) throws IOException {
         Tool shell = shellIn(temporary);
         try (ChildProcess up = shell.start(List.of("./anvil", "up", "--ephemeral", "--verbose"))) {

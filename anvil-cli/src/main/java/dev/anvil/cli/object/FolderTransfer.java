@@ -100,6 +100,18 @@ final class FolderTransfer implements AutoCloseable {
         submitCopies(source, target, false);
     }
 
+    void copyMissing(TransferFolder source, TransferFolder target) throws IOException, InterruptedException {
+        if (source.list(settings.excluded()).next() != null) {
+            join(source, target, source, (entry, other) -> {
+                if (other == null) {
+                    submitCopy(source, entry, target, false);
+                } else {
+                    unchanged++;
+                }
+            });
+        }
+    }
+
     void move(TransferFolder source, TransferFolder target) throws IOException, InterruptedException {
         submitCopies(source, target, true);
     }

@@ -60,6 +60,11 @@ public record DataFolder(Path root) {
         return root.resolve("anvil.format");
     }
 
+    /** Exists when the folder of {@code --seed} has been loaded completely. */
+    public Path seeded() {
+        return root.resolve("anvil.seeded");
+    }
+
     /** Exists only in the temporary folder of {@code anvil up --ephemeral}. */
     public Path ephemeralMark() {
         return root.resolve("anvil.ephemeral");

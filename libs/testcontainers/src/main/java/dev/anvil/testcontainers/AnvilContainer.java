@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.MountableFile;
 
 /**
  * A container with an S3-compatible store that keeps nothing when it stops. The methods have the names of
@@ -17,6 +18,7 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
     private static final int S3_PORT = 9000;
     private static final int CONSOLE_PORT = 9001;
     private static final String REGION = "us-east-1";
+    private static final String SEED = "/seed";
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
     private String userName = "anvil-test";
@@ -31,8 +33,8 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
         super(image);
         setCommand("up", "--ephemeral");
         addExposedPorts(S3_PORT, CONSOLE_PORT);
-        // Anvil is ready when the access key and the buckets exist.
-        waitingFor(Wait.forHttp("/ready").forPort(S3_PORT).withStartupTimeout(START_LIMIT));
+        // The line follows when the store is ready. Testcontainers would ask an HTTP port only once a second.
+        waitingFor(Wait.forLogMessage("\\s*environment file .*\\s*", 1).withStartupTimeout(START_LIMIT));
     }
 
     /** Docker publishes the ports on all interfaces, so a known secret would open the store to the whole network. */
@@ -57,6 +59,15 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
     /** Creates buckets during the start. */
     public AnvilContainer withBuckets(String... names) {
         return withEnv("ANVIL_BUCKETS", String.join(",", names));
+    }
+
+    /**
+     * Loads each subfolder as a bucket during the start.
+     *
+     * @param folder for example {@code MountableFile.forClasspathResource("buckets")}
+     */
+    public AnvilContainer withSeed(MountableFile folder) {
+        return withCopyFileToContainer(folder, SEED).withEnv("ANVIL_SEED", SEED);
     }
 
     @Override

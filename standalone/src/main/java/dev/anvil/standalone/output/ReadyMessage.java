@@ -1,5 +1,6 @@
 package dev.anvil.standalone.output;
 
+import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.Disk;
 import dev.anvil.model.HumanReadableText;
@@ -23,6 +24,7 @@ public record ReadyMessage(
         Optional<InitialTenantCreator.InitialAccessKey> accessKey,
         boolean showSecret,
         boolean showLink,
+        String dataOption,
         Optional<String> console,
         Optional<RedundancyReport> redundancy) {
     public static final String HIDDEN_SECRET = "in the environment file";
@@ -119,16 +121,16 @@ public record ReadyMessage(
     /** A node that is added to a cluster serves the buckets that exist already. */
     private String suggestions() {
         String commands = settings.cluster().bootstrap().isEmpty() ? """
-                  %1$s mb first --data %2$s
-                  echo hello | %1$s cp - s3://first/hello --data %2$s
+                  %1$s mb first%2$s
+                  echo hello | %1$s cp - s3://first/hello%2$s
                   (set -a; . %3$s; aws --endpoint-url $ANVIL_S3_ENDPOINT s3 ls s3://first)
                   """ : """
-                  %1$s status --data %2$s
-                  %1$s ls --data %2$s
+                  %1$s status%2$s
+                  %1$s ls%2$s
                   """;
         return commands.formatted(
                 InvokedCommandName.asTyped(),
-                settings.folder(),
-                settings.folder().env());
+                dataOption,
+                ShellArgumentQuoter.of(settings.folder().env().toString()));
     }
 }

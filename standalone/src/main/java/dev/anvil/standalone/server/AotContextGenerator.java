@@ -74,6 +74,7 @@ final class AotContextGenerator extends ContextAotProcessor {
                 false,
                 false,
                 false,
+                "",
                 Optional.empty(),
                 new SelfLauncher(AotContextGenerator.class),
                 (_, _, _) -> {},

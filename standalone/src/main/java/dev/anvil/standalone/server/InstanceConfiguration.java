@@ -153,7 +153,14 @@ final class InstanceConfiguration {
             if (store.await().hasCopies() && Files.notExists(folder.keyShown())) {
                 showEncryptionKey(showSecret);
             }
-            new ReadyMessage(settings, key, showSecret, launch.showsLink(key), console.address(), services.redundancy())
+            new ReadyMessage(
+                            settings,
+                            key,
+                            showSecret,
+                            launch.showsLink(key),
+                            launch.dataOption(),
+                            console.address(),
+                            services.redundancy())
                     .print(System.out, launch.verbose());
             if (!launch.detached()) {
                 log.showOnTerminal();

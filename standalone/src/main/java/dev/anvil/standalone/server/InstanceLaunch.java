@@ -4,6 +4,7 @@ import dev.anvil.standalone.peer.InitialTenantCreator.InitialAccessKey;
 import dev.anvil.standalone.process.FolderRemover;
 import dev.anvil.standalone.process.SelfLauncher;
 import dev.anvil.standalone.setting.UpSettings;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  * @param detached whether the output is a file, which another process shows
  * @param inTerminal whether a person reads the output in a terminal
  * @param verbose whether the output includes the start of each service and the internal addresses
+ * @param dataOption what suggested commands need at their end in order to reach this instance
  * @param lastExit the exit code of the crashed process that this one replaces
  * @param program starts the process of the console
  * @param temporaryFolder deletes the folder of an ephemeral store after the stop
@@ -21,6 +23,7 @@ public record InstanceLaunch(
         boolean detached,
         boolean inTerminal,
         boolean verbose,
+        String dataOption,
         Optional<String> lastExit,
         SelfLauncher program,
         BeforeReady beforeReady,
@@ -28,7 +31,8 @@ public record InstanceLaunch(
     /** Work that the command does as a client of the gateway, before the instance reports that it is ready. */
     @FunctionalInterface
     public interface BeforeReady {
-        void run(UpSettings settings, Optional<InitialAccessKey> accessKey, Consumer<String> progress);
+        void run(UpSettings settings, Optional<InitialAccessKey> accessKey, Consumer<String> progress)
+                throws IOException, InterruptedException;
     }
 
     /**

@@ -18,7 +18,6 @@ import dev.anvil.standalone.lifecycle.StartPhase;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.InstanceLogFile;
 import dev.anvil.standalone.output.StartupProgress;
-import dev.anvil.standalone.service.ClassMetadataCache;
 import dev.anvil.standalone.service.ServiceConfiguration;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
@@ -163,10 +162,8 @@ public final class InstanceLifecycle {
         startDatabases.accept(databases);
 
         InstanceContext wired = new InstanceContext();
-        ClassMetadataCache classes = new ClassMetadataCache();
-        classes.useIn(wired);
         wired.provide(network, memory, dumpLimit, databases);
-        wired.provide(settings, secrets, launch, log, progress, readyFiles, classes);
+        wired.provide(settings, secrets, launch, log, progress, readyFiles);
         InstanceConfiguration.COMPONENTS.forEach(wired::register);
         ServiceConfiguration.COMPONENTS.forEach(wired::register);
         try {

@@ -39,9 +39,9 @@ record StoreSetup(UpSettings settings, InstanceLaunch launch, RunningServices se
             accessKey.ifPresent(key -> new InitialBucketCreator(gateway, key).create(settings.buckets()));
         }
         databases.awaitMembers(services::view);
+        ReadinessWaiter.await(settings, services, progress);
         launch.beforeReady().run(settings, accessKey, progress::print);
         services.firstStartCompleted();
-        ReadinessWaiter.await(settings, services, progress);
         return new Result(accessKey, hasCopies);
     }
 

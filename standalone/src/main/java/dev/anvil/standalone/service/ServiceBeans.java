@@ -62,13 +62,11 @@ record ServiceBeans(
         RunningServices services,
         InstancePart<InstanceDatabases> databases,
         InstancePart<CertificateRenewal> certificate,
-        ClassMetadataCache classes,
         MemoryBudget memory,
         RotationGrpcService rotations,
         AdminKeyWatcher adminKeyWatcher,
         ConsoleMetrics consoleMetrics) {
     void addTo(HostedService service, GenericApplicationContext context) {
-        register(context, ClassMetadataCache.NAME, ClassMetadataCache.class, () -> classes);
         register(context, "localServers", InProcessServers.class, network::local);
         register(context, "memoryBudget", MemoryBudget.class, memory::forAnotherService);
         register(

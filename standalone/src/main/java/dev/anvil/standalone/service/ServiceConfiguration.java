@@ -117,8 +117,7 @@ public final class ServiceConfiguration {
             InstancePart<AutoCloseable> storage,
             InstancePart<AutoCloseable> gcWorker,
             InstancePart<AutoCloseable> gateway,
-            NodeNetwork network,
-            ClassMetadataCache classes) {
+            NodeNetwork network) {
         return new InstancePart<>(StartPhase.ALL_SERVICES, "port for other nodes", () -> {
             try {
                 InstancePart.awaitAll(List.of(metadataRegistration, storage, gateway, gcWorker));
@@ -127,7 +126,6 @@ public final class ServiceConfiguration {
             }
             network.server().markComplete();
             services.markComplete();
-            classes.clear();
             return network.server();
         });
     }

@@ -33,9 +33,7 @@ public record InitialBucket(String name, boolean publicRead, boolean publicList)
         return buckets;
     }
 
-    private static InitialBucket parse(SettingValue setting, String text) {
-        int colon = text.indexOf(':');
-        String name = colon < 0 ? text : text.substring(0, colon);
+    static String requireName(SettingValue setting, String name) {
         try {
             var _ = new BucketName(name);
         } catch (IllegalArgumentException e) {
@@ -46,6 +44,12 @@ public record InitialBucket(String name, boolean publicRead, boolean publicList)
                 setting.name(),
                 setting.value(),
                 "the name of a bucket cannot contain '" + PointInTime.SEPARATOR + "'");
+        return name;
+    }
+
+    private static InitialBucket parse(SettingValue setting, String text) {
+        int colon = text.indexOf(':');
+        String name = requireName(setting, colon < 0 ? text : text.substring(0, colon));
         return switch (colon < 0 ? "private" : text.substring(colon + 1)) {
             // "none" and "download" are MinIO's names.
             case "private", "none" -> new InitialBucket(name, false, false);

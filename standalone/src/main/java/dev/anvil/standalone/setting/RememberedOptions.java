@@ -21,9 +21,9 @@ public record RememberedOptions(Map<String, String> values) {
     public static final String ROLES = "ANVIL_ROLES";
     public static final String CATALOGUE = "ANVIL_CATALOGUE_ADDRS";
 
-    /** The data folder has its own list of the drives, and the other two request an action of this start only. */
-    private static final Set<KnownSetting> NOT_REMEMBERED =
-            Set.of(KnownSetting.ANVIL_DRIVES, KnownSetting.ANVIL_BUCKETS, KnownSetting.INIT_CLUSTER);
+    /** The data folder has its own list of the drives, and the others request an action of this start only. */
+    private static final Set<KnownSetting> NOT_REMEMBERED = Set.of(
+            KnownSetting.ANVIL_DRIVES, KnownSetting.ANVIL_BUCKETS, KnownSetting.ANVIL_SEED, KnownSetting.INIT_CLUSTER);
 
     public RememberedOptions {
         values = Map.copyOf(values);

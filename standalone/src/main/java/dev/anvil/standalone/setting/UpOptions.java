@@ -131,6 +131,13 @@ public final class UpOptions {
     String buckets;
 
     @Option(
+            names = "--seed",
+            paramLabel = "FOLDER",
+            description = "Load each subfolder as a bucket before the store is ready, once. ANVIL_SEED")
+    @Nullable
+    String seed;
+
+    @Option(
             names = "--backup-to",
             paramLabel = "PLACE",
             description = "A folder or the URL of a bucket for daily backups, or off. ANVIL_BACKUP_TO")

@@ -32,7 +32,7 @@ class ModulesTest {
 
     /** Classes of {@code standalone} that use the command line, and that only commands may use in turn. */
     private static final Set<String> PARTS_OF_COMMANDS =
-            Set.of("EncryptionKeyPrompt", "StartManifest", "StartFromBackup");
+            Set.of("EncryptionKeyPrompt", "StartManifest", "StartSeed", "StartFromBackup");
 
     @ParameterizedTest
     @EnumSource
@@ -52,6 +52,7 @@ class ModulesTest {
                 "|",
                 "InstanceDatabases",
                 "LocalCatalogue",
+                "PreparedDatabases",
                 "CatalogueRecovery",
                 "CatalogueTakeover",
                 "Backups",

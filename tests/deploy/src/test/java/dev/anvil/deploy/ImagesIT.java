@@ -2,6 +2,7 @@ package dev.anvil.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -31,6 +32,9 @@ class ImagesIT {
 
     /** Micrometer Tracing and OpenTelemetry. */
     private static final int TRACING_MEGABYTES = 4;
+
+    /** The prepared databases for ephemeral stores. */
+    private static final int DATABASES_MEGABYTES = 4;
 
     /** The AOT cache of a separate service. */
     private static final int CACHE_MEGABYTES = 140;
@@ -129,6 +133,8 @@ class ImagesIT {
                 "--env=ANVIL_ADMIN_CLIENT_ID=" + KEY_ID,
                 "--env=ANVIL_ADMIN_CLIENT_SECRET=" + SECRET_KEY,
                 "--env=ANVIL_BUCKETS=photos",
+                "--env=ANVIL_SEED=/seed",
+                "--volume=" + Checkout.root().resolve("deploy") + "/compose:/seed/fixtures:ro",
                 IMAGE,
                 "up",
                 "--ephemeral");
@@ -136,6 +142,13 @@ class ImagesIT {
             await(CONTAINER, "curl -fsS http://127.0.0.1:9000/ready && cat /tmp/anvil-ephemeral-*/*/anvil.env");
             inContainer("echo hello | anvil cp - s3://photos/hello");
             assertThat(inContainer("anvil status")).contains("keeps nothing");
+            assertThat(inContainer("anvil ls fixtures")).contains("all-in-one.yml");
+            assertThat(inContainer("cat /tmp/anvil-ephemeral-*/*/postgres/postgres.log"))
+                    .as("the output of initdb")
+                    .doesNotContain("running bootstrap script");
+            assertThat(logs(CONTAINER))
+                    .as("the line for which AnvilContainer waits")
+                    .contains("  environment file ");
         } finally {
             podman("rm", "-f", "-v", CONTAINER);
         }
@@ -144,7 +157,8 @@ class ImagesIT {
     @Test
     void imagesAreSmallAndShareTheirLowerLayers() throws Exception {
         List<String> shared = layers(IMAGE).subList(0, 2);
-        assertThat(megabytes(IMAGE)).isLessThan(700 + BROKER_CLIENTS_MEGABYTES + TRACING_MEGABYTES);
+        assertThat(megabytes(IMAGE))
+                .isLessThan(700 + BROKER_CLIENTS_MEGABYTES + TRACING_MEGABYTES + DATABASES_MEGABYTES);
         for (String service : SERVICES) {
             assertThat(layers(imageOf(service))).as(service).hasSize(3).startsWith(shared.toArray(String[]::new));
             assertThat(megabytes(imageOf(service)))

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.springframework.util.FileSystemUtils;
 
@@ -182,6 +183,18 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throws IOException, InterruptedException {
         Path temporary = folder.unfinished();
         FileSystemUtils.deleteRecursively(temporary);
+        Optional<PreparedDatabases> prepared = PreparedDatabases.ofThisProcess();
+        if (prepared.isPresent()) {
+            prepared.get().unpack(temporary, tools, password);
+        } else {
+            initialize(temporary, tools, password);
+        }
+        // The previous steps ran without fsync, so all files are synced here.
+        tools.finishData();
+    }
+
+    private static void initialize(Path temporary, PostgresTools tools, String password)
+            throws IOException, InterruptedException {
         tools.run(
                 TIMEOUT,
                 "",
@@ -199,21 +212,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 temporary.resolve("postgresql.conf"),
                 "\ninclude_if_exists = 'anvil.conf'\n",
                 StandardOpenOption.APPEND);
-        tools.run(
-                TIMEOUT,
-                SETUP.formatted(USER, password.replace("'", "''"), GLOBAL, REGIONAL),
-                "postgres",
-                "--single",
-                // A password of 256 random bits needs no stretching, and a failover opens dozens of sessions.
-                "--scram_iterations=1",
-                "--exit_on_error=on",
-                "--log_min_error_statement=panic",
-                "-F",
-                "-D",
-                temporary.toString(),
-                "postgres");
-        // The previous steps ran without fsync, so all files are synced here.
-        tools.finishData();
+        tools.execute(temporary, "postgres", SETUP.formatted(USER, password.replace("'", "''"), GLOBAL, REGIONAL));
     }
 
     static void requireVersion(PostgresFolder folder) throws IOException {

@@ -214,6 +214,23 @@ public final class PostgresTools {
         DurableFile.syncName(folder.root());
     }
 
+    /** Executes each line as a transaction of the superuser, without syncs, in data on which no server runs. */
+    void execute(Path data, String database, String statements) throws IOException, InterruptedException {
+        run(
+                TIMEOUT.multipliedBy(2),
+                statements,
+                "postgres",
+                "--single",
+                // A password of 256 random bits needs no stretching, and a failover opens dozens of sessions.
+                "--scram_iterations=1",
+                "--exit_on_error=on",
+                "--log_min_error_statement=panic",
+                "-F",
+                "-D",
+                data.toString(),
+                database);
+    }
+
     /** Executes a command of {@code pg_ctl}, and waits until it has taken effect. */
     void control(Duration limit, String... command) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of(command));

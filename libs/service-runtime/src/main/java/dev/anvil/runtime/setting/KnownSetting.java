@@ -168,6 +168,9 @@ public enum KnownSetting {
     ANVIL_BUCKETS(ADDRESSES, "U", LOCAL, "", """
             Buckets that are created at the start if they do not exist, separated by commas.
             `website:public-read` lets everyone read the objects, and `:public-list` also list them""", "--buckets"),
+    ANVIL_SEED(ADDRESSES, "U", LOCAL, "", """
+            A folder whose subfolders are [loaded as buckets](testcontainers.md#fill-the-store) before the store is
+            ready. Only the first successful start with it does so""", "--seed"),
     ANVIL_APPLY(ADDRESSES, "U", LOCAL, "", """
             A file with buckets, users and policies that every start [applies](apply.md)"""),
     ANVIL_APPLY_ALLOW(ADDRESSES, "U", LOCAL, "", """
@@ -468,7 +471,7 @@ public enum KnownSetting {
     JDK_JAVA_OPTIONS(JVM, "all", VARIABLE, "", """
             Options for services that run alone, and in containers. Every JVM reads this variable"""),
     ANVIL_TRAINING_RUN(JVM, "U", VARIABLE, "", """
-            The training run, which makes later starts faster, runs in the background after the first start.
+            In a clone, a training run that makes later starts faster follows the first start in the background.
             `wait` runs it before that start, and `false` skips it"""),
     ANVIL_BUILD(JVM, "U", VARIABLE, "", """
             In a checkout, `false` uses the jars of the last build, although the sources have changed. `./anvil

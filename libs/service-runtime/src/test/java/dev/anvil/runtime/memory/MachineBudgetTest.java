@@ -42,7 +42,7 @@ class MachineBudgetTest {
         "4, up, ANVIL_MEMORY=1536MiB, -XX:MaxRAM=1536M",
         "4, up, ANVIL_MEMORY=1.5GiB, ''",
         "4, up, ANVIL_MEMORY=1MiB, ''",
-        "4, up --ephemeral, ANVIL_MEMORY=12GiB, -XX:TieredStopAtLevel=1"
+        "4, up --ephemeral, ANVIL_MEMORY=12GiB, -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
     })
     void launcherPassesTheMemoryAndChoosesTheCollector(
             int cores, String command, String setting, String options, @TempDir Path folder) throws IOException {
