@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** One instance under load goes through refused, killed and successful moves, because each start takes seconds. */
-@RunsIn(Level.CI)
+@RunsIn(Level.DATABASES)
 class DatabaseMoveIT {
     private static final String BUCKET = "moved";
     private static final Duration LIMIT = Duration.ofMinutes(2);

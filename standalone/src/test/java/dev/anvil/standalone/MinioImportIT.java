@@ -52,7 +52,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Moves from each MinIO on the PATH to Anvil. {@code .ci/install} installs two versions. */
 @ExtendWith(SharedInstance.class)
-@RunsIn(Level.CI)
+@RunsIn(Level.OPERATIONS)
 class MinioImportIT {
     private static final int PART = 5 << 20;
 

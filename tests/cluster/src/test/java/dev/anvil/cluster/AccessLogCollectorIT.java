@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** The requests for a bucket are recorded as objects in another bucket. */
 @ExtendWith(SharedInstance.class)
-@RunsIn(Level.CI)
+@RunsIn(Level.PROXIES)
 class AccessLogCollectorIT {
     private static final String BUCKET = "images";
     private static final String LOGS = "logs";

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** The global database does not answer for longer than gateways may use their cached values, and then returns. */
 @TimingSensitive("measures for how many seconds a gateway uses its cached values")
-@RunsIn(Level.CI)
+@RunsIn(Level.DATABASES)
 class GlobalDatabaseOutageIT {
     /**
      * The limit for cached values, 15 minutes by default. It is longer than a look-up takes that was running when the

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A suite whose gateway uses a shared cache in Redis. Redis is killed during the test. */
 @TimingSensitive("a revoked user must be refused before its entry in the cache expires")
-@RunsIn({Level.CI, Level.LATENCY})
+@RunsIn({Level.PROXIES, Level.LATENCY})
 class SharedCacheIT {
     private static final String BUCKET = "shared";
 

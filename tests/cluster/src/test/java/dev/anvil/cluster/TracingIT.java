@@ -28,7 +28,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Every service that handles a request must send its spans to a collector in this test. */
-@RunsIn(Level.CI)
+@RunsIn(Level.PROXIES)
 class TracingIT {
     private static final int BYTES = 200_000;
 
