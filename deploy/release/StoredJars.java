@@ -1,8 +1,10 @@
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -43,6 +45,9 @@ final class StoredJars {
                 continue;
             }
             byte[] content = in.readAllBytes();
+            if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                content = withoutSeal(content);
+            }
             CRC32 checksum = new CRC32();
             checksum.update(content);
             ZipEntry stored = new ZipEntry(entry.getName());
@@ -53,5 +58,12 @@ final class StoredJars {
             out.write(content);
             out.closeEntry();
         }
+    }
+
+    /** Java 25 refuses to start if its AOT cache has a sealed package from a jar that has moved since the training. */
+    private static byte[] withoutSeal(byte[] manifest) {
+        return new String(manifest, StandardCharsets.ISO_8859_1)
+                .replaceAll("(?m)^Sealed: true\\R", "")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 }
